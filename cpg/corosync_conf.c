@@ -280,8 +280,10 @@ check_syntax(const char *text, struct why *why)
 	return nsections == 1;
 }
 
-/* Returns false if an option lets less than a majority act, or if there is
- * another quorum device. */
+/*
+ * Returns false if an option gives quorum to less than a majority of the nodes,
+ * or if there is a quorum device of another model.
+ */
 static bool
 check_no_conflict(const char *text, struct why *why)
 {
@@ -322,8 +324,10 @@ has_word(const char *list, const char *word, size_t n)
 	return false;
 }
 
-/* Returns false without a nodelist, from which the device learns which nodes
- * are missing, and how many votes there are. */
+/*
+ * Returns false if there is no nodelist. The quorum device needs it to know
+ * which nodes are missing, and how many votes there are.
+ */
 static bool
 has_nodes(const char *text, struct why *why)
 {
@@ -350,9 +354,11 @@ has_provider(const char *text, struct why *why)
 	    "add it on every node, then stop and start the cluster");
 }
 
-/* Returns false if a node does not have exactly one vote, because the device's
- * votes are calculated for that, or if a gateway's address belongs to a
- * node. */
+/*
+ * Returns false if a node does not have exactly one vote, which the calculation
+ * of the quorum device's votes assumes. Also returns false if a gateway's
+ * address belongs to a node.
+ */
 static bool
 check_nodes(const char *text, const char *gateways, struct why *why)
 {
@@ -380,7 +386,7 @@ check_nodes(const char *text, const char *gateways, struct why *why)
 	return true;
 }
 
-/* Writing. */
+/* A buffer for the edited text of corosync.conf. */
 
 struct corosync_writer {
 	char *text;
@@ -455,8 +461,10 @@ is_dropped(const struct corosync_reader *reader,
 				is_at(reader, line, "quorum.expected_votes")));
 }
 
-/* Writes the text with this device instead of the present one. NULL: without a
- * device. */
+/*
+ * Copies corosync.conf to ret_text with its quorum device replaced by `device`,
+ * or removed if `device` is NULL.
+ */
 static bool
 rewrite(const char *text, const struct corosync_conf_device *device,
     char ret_text[COROSYNC_CONF_MAX], struct why *why)

@@ -17,7 +17,7 @@ struct why;
 #define COROSYNC_CONF_MAX 65536
 
 struct corosync_conf_device {
-	const char *address; /* of the gateways, separated by blanks */
+	const char *address; /* the gateways, separated by blanks */
 	const char *relay;   /* "on", "off", "required" */
 	unsigned timeout_ms, sync_timeout_ms;
 };
@@ -35,8 +35,10 @@ bool corosync_conf_parse(const char *text,
     void (*add)(void *context, const struct corosync_conf_entry *entry),
     void *context);
 
-/* Gets the value of a key such as "quorum.device.model".  Of several, the last
- * counts, as in Corosync.  Returns false if there is none, or it is too long.
+/*
+ * Gets the value of a key such as "quorum.device.model". If the key occurs
+ * several times, the last value counts, as in Corosync. Returns false if the
+ * key is missing, or its value is too long.
  */
 bool corosync_conf_get(
     const char *text, const char *path, char *ret_value, size_t size);
@@ -44,11 +46,11 @@ bool corosync_conf_get(
 unsigned corosync_conf_count_nodes(const char *text);
 
 /*
- * Adds the device: replaces its section, sets wait_for_all to 0, and removes
- * two_node and expected_votes. With expected_votes corosync would not start; it
- * counts the nodes in the nodelist instead. Returns false with the reason in
- * why if the text cannot be parsed, has no nodelist, or has an option that
- * conflicts with the device.
+ * Adds GaussHA's quorum device: replaces the section quorum.device, sets
+ * wait_for_all to 0, and removes two_node and expected_votes. With
+ * expected_votes corosync would not start; it counts the nodes in the nodelist
+ * instead. Returns false with the reason in why if the text cannot be parsed,
+ * has no nodelist, or has an option that conflicts with the device.
  */
 bool corosync_conf_enable(const char *text,
     const struct corosync_conf_device *device, char ret_text[COROSYNC_CONF_MAX],
@@ -59,11 +61,13 @@ bool corosync_conf_set_timers(const char *text,
     const struct tolerance_timers *timers, char ret_text[COROSYNC_CONF_MAX],
     struct why *why);
 
-/* Removes the device. */
+/* Removes GaussHA's quorum device. */
 bool corosync_conf_disable(
     const char *text, char ret_text[COROSYNC_CONF_MAX], struct why *why);
 
-/* Sets the votes of the device, if there is one, and keeps its other options.
+/*
+ * Sets the votes of the quorum device, if there is one, and keeps its other
+ * options.
  */
 bool corosync_conf_set_votes(const char *text, unsigned votes,
     char ret_text[COROSYNC_CONF_MAX], struct why *why);

@@ -21,8 +21,11 @@ is_corosync(const struct corosync_service *service,
 	    (int)holder->pid, (unsigned)holder->uid, service->socket);
 }
 
-/* Checks the process at the other end again, because the name may have changed
- * hands since the first check. */
+/*
+ * Checks that the process at the other end of the connection is trusted.
+ * Another process may have bound the socket's name since the check before
+ * connecting.
+ */
 static int
 check_connection(
     const struct corosync_service *service, uint64_t handle, struct why *why)
@@ -87,7 +90,7 @@ corosync_service_open(const struct corosync_service *service, void *context,
 }
 
 #define MINUTE_MS 60000
-#define LINES_MAX 3 /* a minute */
+#define LINES_MAX 3 /* lines logged in one minute */
 
 void
 corosync_log_absence(
@@ -117,7 +120,10 @@ static struct {
 	struct moment at;
 } warnings[BAD_PACKET_LOG_MAX];
 
-/* Returns the index of this entry, or that of the oldest one. */
+/*
+ * Returns the index in warnings[] for this sender and fault, or that of the
+ * oldest entry if there is none.
+ */
 static unsigned
 find_entry(uint32_t sender, enum wire_fault fault)
 {

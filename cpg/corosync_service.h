@@ -18,7 +18,7 @@
 
 struct why;
 
-/* The usual reason for a failure. */
+/* The reason in why when corosync is stopped, which is the usual failure. */
 #define COROSYNC_STOPPED "corosync does not run"
 
 /* The functions of one of corosync's libraries. */
@@ -44,10 +44,14 @@ int corosync_service_open(const struct corosync_service *service, void *context,
  * change of that reason, but only a few lines a minute.
  */
 
-/* Zeroed while there is a connection. */
+/*
+ * The state of corosync_log_absence(). It is zeroed while corosync is
+ * connected.
+ */
 struct absence_log {
-	struct why last;     /* "": nothing was logged */
-	struct moment begun; /* the minute in which nlines were logged */
+	struct why last; /* the reason logged last; "": none */
+	/* The start of the minute in which nlines lines were logged. */
+	struct moment begun;
 	unsigned nlines;
 };
 

@@ -13,7 +13,10 @@
 #include "lib/moment.h"
 #include "lib/worker.h"
 
-/* Retry interval while Corosync changes its membership. */
+/*
+ * Interval between attempts to send a message while Corosync changes its
+ * membership.
+ */
 #define SEND_AGAIN_MS 5
 
 /* The first byte of a request from the keeper; a message may follow. */
@@ -21,7 +24,8 @@ enum corosync_order { ORDER_SEND = 1, ORDER_ASK, ORDER_EXPECT };
 
 /* The code below runs in the child process. */
 
-static const char *group_name; /* of the child that is started next */
+/* The process group that the next worker joins. */
+static const char *group_name;
 
 static struct {
 	int fd;
@@ -117,8 +121,10 @@ read_tally(bool with_list)
 		give_up();
 }
 
-/* Sends the quorum service's verdict to the keeper. The configured nodes
- * precede it, because they may have changed. */
+/*
+ * Sends the quorum service's verdict to the keeper. The list of configured
+ * nodes is sent first, because it may have changed.
+ */
 static void
 on_verdict(void *context, const struct verdict *verdict)
 {
@@ -142,8 +148,8 @@ beat(void)
 }
 
 /*
- * Joins the group and opens the other connections to corosync. The votes are
- * opened before the membership, whose first callback reads them.
+ * Joins the group and opens the other connections to corosync. votes_open()
+ * must precede membership_open(), whose first callback reads the votes.
  */
 static void
 join_group(void)
@@ -324,8 +330,11 @@ check_nodes(struct corosync_worker_nodes *nodes, size_t nbytes)
 	return true;
 }
 
-/* Returns false for invalid values, because the worker reads messages of other
- * machines and may be compromised. */
+/*
+ * Returns false if the worker's event has invalid values. The keeper does not
+ * trust the worker, which reads messages from other machines and may be
+ * compromised.
+ */
 static bool
 check_event(struct corosync_worker_event *event, void *bytes, size_t nbytes)
 {

@@ -29,13 +29,15 @@
 enum corosync_worker_kind {
 	/* Corosync does not run: why has the reason, and the worker ends. */
 	COROSYNC_WORKER_ABSENT = 1,
-	COROSYNC_WORKER_JOINED,  /* joined the group as this node */
+	/* The worker has joined the group; `node` is this node's id. */
+	COROSYNC_WORKER_JOINED,
 	COROSYNC_WORKER_MEMBERS, /* members has the group's new members */
 	COROSYNC_WORKER_RING,    /* ring has the new ring */
-	COROSYNC_WORKER_MESSAGE, /* the bytes are a message from node */
+	/* The payload is a message from `node`. */
+	COROSYNC_WORKER_MESSAGE,
 	/* All events that Corosync delivered together have been passed on. */
 	COROSYNC_WORKER_SETTLED,
-	/* The bytes are a struct corosync_worker_nodes. */
+	/* The payload is a struct corosync_worker_nodes. */
 	COROSYNC_WORKER_NODES,
 	COROSYNC_WORKER_VERDICT, /* verdict and tally are new */
 	COROSYNC_WORKER_TALLY,   /* a new tally */
@@ -76,13 +78,16 @@ void corosync_worker_stop(struct corosync_worker *worker);
 enum group_sent corosync_worker_send(
     struct corosync_worker *worker, const void *bytes, size_t nbytes);
 
-/* Requests a new tally from the worker now. */
+/* Asks the worker to read the votes now, and to send them as a new tally. */
 void corosync_worker_ask(struct corosync_worker *worker);
 
-/* Sets the votes that votequorum expects; it may refuse. */
+/* Sets votequorum's expected_votes. Votequorum may refuse the value. */
 void corosync_worker_expect(struct corosync_worker *worker, unsigned nvotes);
 
-/* Does not block. The bytes are valid until the next call. */
+/*
+ * Receives the worker's next event and its payload, without blocking. The
+ * payload is valid until the next call.
+ */
 enum worker_result corosync_worker_receive(struct corosync_worker *worker,
     struct corosync_worker_event *ret_event, const void **ret_bytes,
     size_t *ret_nbytes);

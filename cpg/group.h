@@ -45,7 +45,10 @@ struct group *group_open(const char *name,
 /* Leaves the group. NULL is allowed. */
 void group_close(struct group *group);
 
-/* Becomes readable when group_dispatch() has something to deliver. */
+/*
+ * Returns a descriptor that becomes readable when group_dispatch() has
+ * something to deliver.
+ */
 int group_fd(const struct group *group);
 
 /* Delivers all pending events. Returns false if corosync has ended: close the
@@ -53,7 +56,10 @@ int group_fd(const struct group *group);
 bool group_dispatch(struct group *group, struct why *why);
 
 enum group_sent {
-	GROUP_SENT,  /* delivered to all members that stay, or to none */
+	/*
+	 * Corosync delivers the message to all members that stay, or to none.
+	 */
+	GROUP_SENT,
 	GROUP_LATER, /* corosync is changing its membership: try again */
 	GROUP_GONE,  /* close the group and open it again */
 };

@@ -25,8 +25,11 @@ struct verdict {
 	uint32_t members[RING_MEMBERS_MAX];
 };
 
-/* Only membership_dispatch() calls on_verdict(), at first with the present
- * verdict. Returns NULL with the reason in why if corosync does not run. */
+/*
+ * Connects to the quorum service. on_verdict() is called only from
+ * membership_dispatch(), the first time with the present verdict. Returns NULL
+ * with the reason in why if corosync does not run.
+ */
 struct membership *membership_open(
     void (*on_verdict)(void *context, const struct verdict *verdict),
     void *context, struct why *why);

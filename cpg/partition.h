@@ -8,7 +8,9 @@
 
 #include "cpg/ring.h"
 
-/* Only the simulator in tests/simulators/sim is built with smaller bounds. */
+/*
+ * The simulator in tests/simulators/sim overrides this with a smaller number.
+ */
 #ifndef PARTITION_NODES_MAX
 #define PARTITION_NODES_MAX 16
 #endif
@@ -34,9 +36,11 @@ struct partition_verdict {
 	unsigned quorum;       /* votes needed */
 	unsigned device_votes; /* votes that the quorum device casts here now */
 	bool has_device;       /* a quorum device with votes is configured */
-	/* The device is GaussHA's own. It never votes for a half that may have
-	 * missed a later view, so the other half may continue without waiting
-	 * for it. */
+	/*
+	 * The quorum device is GaussHA's own. It never votes for a half of the
+	 * nodes that may have missed a later view, so the other half may
+	 * continue without waiting for those nodes.
+	 */
 	bool is_gateway;
 	/* Votes that corosync expects, and votes that are present. */
 	unsigned expected, present;

@@ -55,7 +55,7 @@ roster_get(struct wire_in *in, struct roster *ret_roster)
 	return wire_is_read(in) && ret_roster->installation != 0;
 }
 
-/* Returns nseats if the node has no seat. */
+/* Returns the node's index in seats[], or nseats if it is not there. */
 static unsigned
 index_of(const struct roster *roster, uint32_t node)
 {
@@ -93,7 +93,7 @@ is_retired(const struct roster *roster, uint32_t installation)
 	       roster_find_retired(roster, 0, installation) != NULL;
 }
 
-/* Changes. */
+/* The functions below change a roster. */
 
 bool
 roster_list(struct roster *roster, uint32_t node, bool is_added)
@@ -194,8 +194,8 @@ seat_member(struct roster *roster, struct roster_seat *seat,
 }
 
 /*
- * Takes the installation of an absent node from a member that knows it. Returns
- * true if the seat has changed.
+ * Copies an absent node's installation from the roster of a view member that
+ * knows it. Returns true if *seat has changed.
  */
 static bool
 seat_absent(const struct roster *roster, struct roster_seat *seat,
@@ -250,8 +250,6 @@ roster_update(struct roster *roster, const struct roster_view *view)
 	return has_changed;
 }
 
-/* Decisions. */
-
 bool
 decide_roster_is_copy(const struct roster *roster, uint32_t self)
 {
@@ -265,7 +263,9 @@ rejects(const struct roster *own, const struct roster *other)
 		return true;
 	if (own->cluster != 0 && other->cluster != 0)
 		return own->cluster != other->cluster;
-	/* A node that has just been added can have no records of this cluster.
+	/*
+	 * A node that has just been added cannot have records of this cluster,
+	 * so any records that it brings are foreign.
 	 */
 	return roster_seat_of(own, other->node).is_awaited &&
 	       (other->cluster != 0 || other->is_inherited);

@@ -8,8 +8,8 @@
  *
  * The cluster has a random number too, because its key and addresses may
  * change. One roster applies to all records of a keeper, so the records keep
- * the format of earlier releases. Only the keepers maintain it, so it also
- * covers changes that are made with pcs.
+ * the format of older GaussHA versions. Only the keepers maintain it, so it
+ * also covers changes that are made with pcs.
  */
 #ifndef CPG_ROSTER_H
 #define CPG_ROSTER_H
@@ -27,7 +27,11 @@ struct wire_out;
 /* A node of corosync.conf. */
 struct roster_seat {
 	uint32_t node;
-	uint32_t installation; /* 0: unknown, or a release before 0.7.0 */
+	/*
+	 * The random number that identifies the node's records; 0: unknown, or
+	 * the node runs a GaussHA version before 0.7.0.
+	 */
+	uint32_t installation;
 	/*
 	 * The node was added to the running cluster, and has been in no view
 	 * yet.
@@ -36,19 +40,25 @@ struct roster_seat {
 };
 
 struct roster_retired {
-	uint32_t node, installation; /* as in its seat */
-	int64_t when_s;              /* by the wall clock */
-	bool was_removed; /* false: another installation took its seat */
+	uint32_t node, installation; /* as they were in the roster_seat */
+	/* When the installation was retired, by the wall clock. */
+	int64_t when_s;
+	/*
+	 * True if the node was removed from the cluster; false if another
+	 * installation took over its node id.
+	 */
+	bool was_removed;
 };
 
 struct roster {
 	/*
-	 * The cluster's random number; 0 until all nodes were in one view with
-	 * a roster each.
+	 * A random number that identifies the cluster. It is 0 until all nodes,
+	 * each with a roster, have been in one view.
 	 */
 	uint32_t cluster;
-	uint32_t node, installation; /* of the roster's owner */
-	/* The owner's records are older than the roster. */
+	/* Identify the node that stores this roster. */
+	uint32_t node, installation;
+	/* The node already had records when this roster was created. */
 	bool is_inherited;
 	unsigned nseats, nretired;
 	struct roster_seat seats[PARTITION_NODES_MAX];
@@ -58,7 +68,7 @@ struct roster {
 void roster_put(struct wire_out *out, const struct roster *roster);
 bool roster_get(struct wire_in *in, struct roster *ret_roster);
 
-/* Returns a seat of zeros if the node has none. */
+/* Returns the roster's entry for the node, or all zeros if there is none. */
 struct roster_seat roster_seat_of(const struct roster *roster, uint32_t node);
 
 /*
@@ -70,7 +80,10 @@ const struct roster_retired *roster_find_retired(
 
 /* The functions that change a roster return true if they have changed it. */
 
-/* Gives a node of corosync.conf a seat. is_added: it has just been added. */
+/*
+ * Adds an entry for a node of corosync.conf. is_added says that the node has
+ * just been added to the running cluster.
+ */
 bool roster_list(struct roster *roster, uint32_t node, bool is_added);
 
 /* The input of roster_update(): an active view of the keepers. */
@@ -92,8 +105,11 @@ struct roster_view {
  */
 bool roster_update(struct roster *roster, const struct roster_view *view);
 
-/* True if the roster and its records were made by a node with another id. Such
- * a clone would otherwise count in a view with another node's promises. */
+/*
+ * Returns true if the roster and its records were made by a node with another
+ * id, so that this server is a clone. Without this check, a view would rely on
+ * records that belong to that other node.
+ */
 bool decide_roster_is_copy(const struct roster *roster, uint32_t self);
 
 /* The first message of a keeper in each group. */
@@ -105,15 +121,22 @@ struct introduction {
 
 enum roster_meeting {
 	ROSTER_AGREE,
-	ROSTER_OWN_VOID,   /* this node's records do not belong here */
-	ROSTER_OTHER_VOID, /* the other node's do not */
-	ROSTER_UNDECIDED,  /* one of the two is void, but it is unknown which */
+	/* This node's records are not valid in this cluster. */
+	ROSTER_OWN_VOID,
+	/* The other node's records are not valid in this cluster. */
+	ROSTER_OTHER_VOID,
+	/*
+	 * The records of one of the two nodes are not valid, but it is unknown
+	 * whose.
+	 */
+	ROSTER_UNDECIDED,
 };
 
 /*
  * May two keepers use each other's records? If not, the side that has a primary
- * keeps its records; then the side that has added the other; then the side that
- * has retired the other. Both keepers reach the same result.
+ * keeps its records; failing that, the side that has added the other to its
+ * cluster; failing that, the side that has retired the other. Both keepers
+ * reach the same result.
  *
  * Without this check, a foreign record with a higher view would replace the
  * cluster's.

@@ -5,8 +5,10 @@
 
 #include "lib/wire.h"
 
-/* A keeper that has not received its own reports for this long was paused
- * itself, because it sends them twice a second. */
+/*
+ * A keeper sends reports twice a second. If it has not received its own for
+ * this long, it was paused itself.
+ */
 #define SELF_MS 1500
 
 void

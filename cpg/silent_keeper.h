@@ -42,15 +42,17 @@ bool silent_keeper_hears_itself(const struct silent_keeper *silent_keeper,
     uint32_t self, struct moment now);
 
 /*
- * Returns a member that has been silent for mute_ms, or 0. A keeper that has
- * not received its own messages lately was paused itself, and gets 0.
+ * Returns a member that has been silent for mute_ms, or 0. Also returns 0 if
+ * this keeper has not received its own messages lately, because then it was
+ * paused itself.
  */
 uint32_t silent_keeper_find_mute(const struct silent_keeper *silent_keeper,
     uint32_t self, int64_t mute_ms, struct moment now);
 
 enum silent_keeper_notice {
 	SILENT_KEEPER_NONE, /* the packet has another purpose */
-	SILENT_KEEPER_MUTE, /* continue without *ret_node */
+	/* The group must continue without the silent keeper on *ret_node. */
+	SILENT_KEEPER_MUTE,
 	SILENT_KEEPER_HERE, /* the sender responds again */
 	SILENT_KEEPER_NONSENSE,
 };
@@ -60,7 +62,10 @@ size_t silent_keeper_put(unsigned char *buf, size_t size,
 enum silent_keeper_notice silent_keeper_get(
     const struct wire_packet *packet, uint32_t *ret_node);
 
-/* Packet kinds of the whole group; message_code.h has those of a database. */
+/*
+ * Kinds of packets that concern the whole group. message_code.h has the kinds
+ * that concern one database.
+ */
 #define SILENT_KEEPER_KIND_MUTE 32
 #define SILENT_KEEPER_KIND_HERE 33
 

@@ -40,22 +40,27 @@ struct tally {
 	unsigned device_votes; /* votes that the quorum device casts here now */
 	/* Votes that corosync expects, and votes that are present. */
 	unsigned expected, present;
-	unsigned nvoters; /* in corosync.conf, present or not */
+	/* The nodes in corosync.conf, present or not. */
+	unsigned nvoters;
 	struct tally_voter voters[RING_MEMBERS_MAX];
 	bool has_device; /* a quorum device with votes is configured */
-	/* The device is GaussHA's own. Its vote counts only when it has told
-	 * the keeper that the partition may act on it. */
+	/*
+	 * The quorum device is GaussHA's own. Its vote counts only after it has
+	 * told the keeper that the partition may act on that vote.
+	 */
 	bool is_gateway;
 	struct lease_times times; /* from corosync's settings */
-	/* The option, if any, by which less than a majority could act. It makes
-	 * device_votes 0. */
+	/*
+	 * The votequorum option, if any, that could give quorum to less than a
+	 * majority. If there is one, device_votes is 0.
+	 */
 	enum tally_option not_exclusive;
 };
 
 /* The values that votequorum reports. */
 struct tally_facts {
 	unsigned quorum, expected, present;
-	unsigned device_votes; /* configured */
+	unsigned device_votes; /* the quorum device's configured votes */
 	bool has_device;
 	bool is_cast; /* the device is alive and casts its vote here */
 	bool two_node, auto_tie_breaker, last_man_standing, allow_downscale;
@@ -65,16 +70,23 @@ struct tally_facts {
 /* Returns the option's name in corosync.conf; NULL for TALLY_OPTION_NONE. */
 const char *tally_option_text(enum tally_option option);
 
-/* Returns true if both have the same nodes with the same votes in the same
- * order. */
+/*
+ * Returns true if both tallies list the same nodes with the same votes in the
+ * same order.
+ */
 bool tally_same_voters(const struct tally *a, const struct tally *b);
 
-/* Combines the quorum service's verdict with these votes. counts_device: the
- * partition may act on the device's votes. */
+/*
+ * Combines the quorum service's verdict with the tally's votes. The quorum
+ * device's votes are included only if counts_device is true.
+ */
 void tally_judge(const struct tally *tally, const struct verdict *reported,
     bool counts_device, struct partition_verdict *ret_verdict);
 
-/* Fills in everything except the voters, which must be set. */
+/*
+ * Fills in the tally from votequorum's values. The caller must have set its
+ * voters before.
+ */
 void tally_count(struct tally *tally, const struct tally_facts *facts);
 
 #endif

@@ -15,7 +15,7 @@ struct votes {
 	uint32_t nodeid;
 	votequorum_handle_t votequorum;
 	cmap_handle_t cmap;
-	bool is_listed; /* the voters of tally are known */
+	bool is_listed; /* tally.voters is up to date */
 	struct tally tally;
 };
 
@@ -97,9 +97,11 @@ votes_open(uint32_t nodeid, struct why *why)
 	return votes;
 }
 
-/* Reads from corosync's configuration whether the quorum device is GaussHA's
- * own, and calculates T_lease. Values that are not configured get corosync's
- * own defaults. */
+/*
+ * Reads from corosync's configuration whether the quorum device is GaussHA's
+ * own, and calculates the lease's durations. Values that are not configured get
+ * corosync's own defaults.
+ */
 static void
 read_device(struct votes *votes, bool has_vote, struct tally *tally)
 {

@@ -2,8 +2,8 @@
 /*
  * decide_address.h - may a client address be added to this node?
  *
- * Does not depend on Pacemaker's fencing. This node must have the lease, and no
- * other node may still have the address.
+ * The decision does not depend on Pacemaker's fencing. This node must have the
+ * lease, and no other node may still have the address.
  */
 #ifndef FENCING_DECIDE_ADDRESS_H
 #define FENCING_DECIDE_ADDRESS_H
@@ -15,11 +15,21 @@
 
 struct address_other {
 	const char *name;
-	/* Its keeper is in the group and has reported its addresses. */
+	/*
+	 * The other node's keeper is in the group and has reported its
+	 * addresses.
+	 */
 	bool is_member;
-	bool holds;      /* it reported that it has this address */
-	bool is_fenced;  /* fenced by a device after its last echo (lease.h) */
-	int64_t left_ms; /* until its lease has certainly expired; 0: it has */
+	/* The node has reported that it has this address. */
+	bool holds;
+	/*
+	 * A fence device has fenced the node since its lease was last renewed.
+	 */
+	bool is_fenced;
+	/*
+	 * Time until the node's lease has certainly expired; 0: it has expired.
+	 */
+	int64_t left_ms;
 };
 
 struct address_facts {
@@ -44,22 +54,33 @@ enum address_verdict {
 	ADDRESS_FREE,
 };
 
-/* ret_other is the node that the verdict is about, or NULL. */
+/*
+ * Decides whether this node may add the address. *ret_other is set to the node
+ * that the verdict is about, or to NULL.
+ */
 enum address_verdict decide_address(
     const struct address_facts *facts, const struct address_other **ret_other);
 
-/* True if the previous holder has just removed the address or was fenced by a
- * device, so no check for a conflict is needed first. */
+/*
+ * Returns true if the address is free because its previous holder has just
+ * removed it or was fenced by a device. The caller can then skip the check for
+ * an address conflict.
+ */
 bool decide_address_is_vacated(const struct address_facts *facts);
 
 void decide_address_why(enum address_verdict verdict,
     const struct address_other *other, struct why *ret_why);
 
-/* A database of this node. */
+/* What decide_address_stays() needs to know about a database on this node. */
 struct address_database {
 	const char *name;
-	bool is_paused;       /* promotions are paused, so it needs no lease */
-	bool is_primary_here; /* now, or when the node last had a majority */
+	/* Promotions are paused, so the database needs no lease. */
+	bool is_paused;
+	/*
+	 * The primary is on this node, or was when the node last had a
+	 * majority.
+	 */
+	bool is_primary_here;
 };
 
 /*

@@ -19,8 +19,11 @@ decide_fence_gate(const struct fence_facts *facts)
 	return FENCE_NO_LEASE;
 }
 
-/* A member of the group must reply. If it is silent for too long, only its
- * lease counts. */
+/*
+ * Decides about a target whose keeper is in the group, and so should reply. If
+ * that keeper is silent for too long, only the expiry of its lease proves the
+ * fencing.
+ */
 static enum fence_verdict
 of_member(const struct fence_facts *facts)
 {

@@ -15,41 +15,63 @@
 
 #include "lib/why.h"
 
-/* If a member does not reply within this time, only its lease counts. */
+/*
+ * If the keeper of the node to be fenced does not reply within this time, the
+ * requester only waits for that node's lease to expire.
+ */
 #define FENCE_ANSWER_MS 3000
 /* Time for a crashed controller to join Pacemaker's cluster again. */
 #define FENCE_GRACE_MS 8000
 
-/* What the fenced node's keeper has replied to the request. */
+/* What the keeper of the node to be fenced has replied to the request. */
 enum fence_response {
 	FENCE_SAYS_NOTHING,
-	/* Healthy and has its lease; only the Pacemaker controller crashed. */
+	/*
+	 * The node is healthy and has its lease; only its Pacemaker controller
+	 * crashed.
+	 */
 	FENCE_SAYS_WELL,
-	/* The marker file is written, and databases are being killed. */
+	/*
+	 * The node has marked itself as fenced, and is killing its databases.
+	 */
 	FENCE_SAYS_ENDING,
-	FENCE_SAYS_HARMLESS, /* everything has stopped */
+	/* The node's databases have stopped, and its addresses are removed. */
+	FENCE_SAYS_HARMLESS,
 };
 
 struct fence_facts {
 	const char *target;
-	bool is_configured; /* listed in corosync.conf */
+	/* The target is listed in corosync.conf. */
+	bool is_configured;
 	bool is_self;
-	bool is_minority;   /* according to votequorum, for the present ring */
-	bool is_active;     /* the views of all databases are active */
-	bool all_reported;  /* all members have reported which leases they
-			       renewed */
-	bool is_alone;      /* no other keeper is in the group */
-	int64_t unarmed_ms; /* time until a lone node may fence; 0: now */
-	bool is_member;     /* its keeper is in the group */
+	/* Votequorum reports that this node's present ring has no majority. */
+	bool is_minority;
+	bool is_active; /* the views of all databases are active */
+	/*
+	 * Every keeper in the group has reported which leases it has renewed.
+	 */
+	bool all_reported;
+	bool is_alone; /* no other keeper is in the group */
+	/*
+	 * Time until this node may fence others while it is alone; 0: it may
+	 * now.
+	 */
+	int64_t unarmed_ms;
+	bool is_member; /* the target's keeper is in the group */
 	enum fence_response response;
-	int64_t asked_ms; /* since the first request */
-	int64_t left_ms;  /* until its lease has certainly expired; 0: it has */
+	/* Time since the target was first asked to stop everything. */
+	int64_t asked_ms;
+	/*
+	 * Time until the target's lease has certainly expired; 0: it has
+	 * expired.
+	 */
+	int64_t left_ms;
 };
 
 enum fence_verdict {
-	FENCE_IS_NONE, /* not a node of this cluster */
+	FENCE_IS_NONE, /* the target is not in this cluster */
 	FENCE_IS_SELF,
-	FENCE_MINORITY, /* the request is refused */
+	FENCE_MINORITY, /* refused: this node has no majority */
 	/* From here to FENCE_AWAITS_LEASE, the requester must wait. */
 	FENCE_NO_VIEW,
 	FENCE_NOT_ARMED,
@@ -58,7 +80,7 @@ enum fence_verdict {
 	FENCE_AWAITS_END,
 	FENCE_AWAITS_CONTROLLER,
 	FENCE_AWAITS_LEASE,
-	FENCE_IS_WELL,  /* the request is refused */
+	FENCE_IS_WELL,  /* refused: the target is healthy */
 	FENCE_HARMLESS, /* this and the next verdict prove the fencing */
 	FENCE_NO_LEASE,
 };

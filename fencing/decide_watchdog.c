@@ -132,43 +132,50 @@ decide_watchdog_why(const struct watchdog_facts *facts,
 }
 
 /*
- * The shortest timeout for the two-stage and rounding timers below. Such a
- * device may reset the node as early as its nominal timeout, which must leave
- * time for a restart of the keeper.
+ * The shortest timeout for the drivers below whose timer has two stages or
+ * rounds the timeout up. Such a device may reset the node as early as its
+ * nominal timeout, which must leave time for a restart of the keeper.
  */
 #define QUIRK_LEAST_S 3
 
 /*
- * Properties that the drivers do not report, taken from the sources of Linux
- * 6.12. Pretimeouts come before the timeout, and the drivers of other two-stage
- * timers (i6300esb, sp805_wdt, sbsa_gwdt, dw_wdt) allow for the stages
+ * Properties that watchdog drivers do not report, taken from the sources of
+ * Linux 6.12. Other drivers need no row: a pretimeout does not delay the reset,
+ * and i6300esb, sp805_wdt, sbsa_gwdt and dw_wdt allow for their two stages
  * themselves. sbsa_gwdt with action=1 and softdog with soft_panic=1 panic at
- * the timeout, which stops the database as well.
+ * the timeout, which stops the database as a reset does.
  */
 static const struct driver {
 	const char *identity;
 	unsigned stages;  /* how often the timer expires before the reset */
 	unsigned step_s;  /* the timeout is rounded up to a multiple of this */
 	unsigned least_s; /* shorter timeouts are refused, or unsafe */
-	bool is_tco;      /* a hypervisor may emulate it without the reset */
+	/*
+	 * Intel's TCO timer, which a hypervisor may emulate without the reset.
+	 */
+	bool is_tco;
 	bool has_magic_close, is_alarm_only;
 } drivers[] = {
 	/* The chipset resets at the second expiry. Linux halves the timeout
 	 * only for chipsets of TCO version 1, which no server has today. */
 	{ "iTCO_wdt", 2, 1, QUIRK_LEAST_S, .is_tco = true },
 	/*
-	 * A timer that ACPI describes; on Intel's chipsets it is the TCO timer
-	 * again. The driver cannot detect whether the firmware counts both
-	 * stages.
+	 * A watchdog that an ACPI table describes; on Intel's chipsets it is
+	 * the same TCO timer as iTCO_wdt. The driver cannot detect whether the
+	 * firmware counts both stages.
 	 */
 	{ "wdat_wdt", 2, 1, QUIRK_LEAST_S, .is_tco = true },
 	{ "IB700 WDT", 1, 2, QUIRK_LEAST_S, .is_tco = false },
 	/*
-	 * The IPMI driver reports no options, but keeps running after a close.
+	 * The IPMI driver does not report WDIOF_MAGICCLOSE, but its watchdog
+	 * keeps running after a close.
 	 */
 	{ WATCHDOG_IPMI, 1, 1, LEASE_TIME_WATCHDOG_LEAST_S,
 	    .has_magic_close = true },
-	/* Intel AMT. Older kernels do not show the options in sysfs. */
+	/*
+	 * Intel AMT only raises an alarm. Older kernels do not show that in
+	 * sysfs.
+	 */
 	{ "iamt_wdt", 1, 1, LEASE_TIME_WATCHDOG_LEAST_S,
 	    .is_alarm_only = true },
 };
@@ -324,14 +331,15 @@ decide_watchdog_trust_append(struct why *list, const char *reason)
 	    reason);
 }
 
-/* The order of preference. */
+/* Classes of watchdog devices, the most preferred first. */
 enum watchdog_rank {
 	RANK_DEFAULT,  /* the device that the administrator expects */
-	RANK_HARDWARE, /* it also resets a hung kernel */
+	RANK_HARDWARE, /* unlike softdog, it resets a hung kernel */
 	RANK_SOFTDOG,
 	RANK_NOWAYOUT, /* once opened, it cannot be exchanged for another */
 	RANK_EARLY,    /* it may reset the node during a tolerated stall */
-	RANK_LATE,     /* within the lease, but after the preferred time */
+	/* It resets the node within the lease, but later than preferred. */
+	RANK_LATE,
 	RANKS,
 };
 

@@ -3,9 +3,9 @@
  * decide_watchdog.h - chooses and controls the node's watchdog.
  *
  * If a node's keeper hangs, the watchdog resets the node before its lease ends.
- * So a primary or address that needs the lease is gone by then, and the other
- * nodes' wait is long enough. If a node has neither, its watchdog is fed or
- * stopped, so that a node is not reset for nothing.
+ * So the node's primary and client addresses are gone when the other nodes stop
+ * waiting for the lease. If a node has no primary and no address, its watchdog
+ * is fed or stopped, so that a node is not reset for nothing.
  */
 #ifndef FENCING_DECIDE_WATCHDOG_H
 #define FENCING_DECIDE_WATCHDOG_H
@@ -16,8 +16,8 @@
 struct why;
 
 /*
- * Time between failed attempts to open the device: while it is needed, and
- * while it is not.
+ * Time between failed attempts to open the watchdog device: WATCHDOG_AGAIN_MS
+ * while a primary needs the device, otherwise WATCHDOG_IDLE_MS.
  */
 #define WATCHDOG_AGAIN_MS 1000
 #define WATCHDOG_IDLE_MS  10000
@@ -26,30 +26,36 @@ struct watchdog_facts {
 	const char *path; /* of the device */
 	/* A database has lease=watchdog, and promotions are not paused. */
 	bool is_wanted;
-	/* One of these databases is a primary or is being promoted. */
+	/* A database with lease=watchdog is a primary or is being promoted. */
 	bool is_needed;
-	/* It was observed that no guarded database can acknowledge commits and
-	 * that no client address is on the node. */
+	/*
+	 * The keeper has observed that no database with lease=watchdog can
+	 * acknowledge commits, and that no client address is on the node.
+	 */
 	bool is_harmless;
 	/* Time until the lease ends; 0: it has ended, or there was none. */
 	int64_t left_ms;
 	int64_t limit_ms; /* the longest timeout that the lease allows */
-	bool is_tried;    /* an attempt to open the device was made */
-	bool has_failed;  /* the last attempt failed */
+	/* The keeper has tried to open the device. */
+	bool is_tried;
+	bool has_failed; /* the last attempt failed */
 	int64_t tried_ms;
 	/* The state of the device. */
-	bool is_open;       /* open, so it is running */
-	int64_t timeout_ms; /* from a feed to the reset */
+	bool is_open; /* open, so it is running */
+	/* Time from a feed of the device until it resets the node. */
+	int64_t timeout_ms;
 	/*
-	 * The device is unfit whatever the lease: see decide_watchdog_trust().
+	 * decide_watchdog_trust() rejects the device, however long the lease
+	 * is.
 	 */
 	bool is_distrusted;
-	bool is_unstoppable; /* it could not be stopped */
+	/* An attempt to stop the device has failed. */
+	bool is_unstoppable;
 };
 
 enum watchdog_verdict {
 	WATCHDOG_REST, /* not open and not needed */
-	WATCHDOG_ARM,  /* open it, and set its timeout */
+	WATCHDOG_ARM,  /* open the device, and set its timeout */
 	WATCHDOG_FEED,
 	WATCHDOG_STARVE, /* stop feeding, because the lease ends too soon */
 	WATCHDOG_STOP,
@@ -61,16 +67,18 @@ enum watchdog_verdict decide_watchdog(const struct watchdog_facts *facts);
 bool decide_watchdog_is_armed(const struct watchdog_facts *facts);
 
 /*
- * Returns true if a primary or an address may be started: the lease lasts
- * longer than the watchdog's timeout. That matters even before the next feed,
- * because the watchdog is fed without a lease while the node has neither.
+ * Returns true if a primary or an address may be started on this node. If a
+ * watchdog is wanted, it must be running, and the lease must last longer than
+ * its timeout. The last feed does not prove that, because a node without a
+ * primary or an address feeds its watchdog even without a lease.
  */
 bool decide_watchdog_may_serve(const struct watchdog_facts *facts);
 
 /*
- * Returns the limit_ms that applies after the tolerance was lowered. Setting a
- * timeout also feeds the device, so the old timeout stays until the lease is
- * long enough for a feed.
+ * Returns the longest watchdog timeout that is acceptable now, normally
+ * facts->limit_ms. After the tolerance was lowered, the device's old timeout
+ * stays acceptable until the lease is long enough for a feed, because setting a
+ * timeout also feeds the device.
  */
 int64_t decide_watchdog_limit_ms(const struct watchdog_facts *facts);
 
@@ -86,34 +94,42 @@ void decide_watchdog_why(const struct watchdog_facts *facts,
  * here, so that they agree. watchdog_survey.h collects the facts.
  */
 
-/* The default of watchdog_device. It stands for any device of the node, because
- * the kernel gives this name to whichever driver is loaded first. */
+/*
+ * The default of the parameter watchdog_device. This value selects any watchdog
+ * of the node, because the kernel gives the path to whichever driver is loaded
+ * first.
+ */
 #define WATCHDOG_DEFAULT "/dev/watchdog"
 
 #define WATCHDOG_PATH_MAX    128
 #define WATCHDOG_DEVICES_MAX 8
 
-/* Identities, as the drivers report them. */
+/* The identity strings that the softdog and IPMI drivers report. */
 #define WATCHDOG_SOFTDOG "Software Watchdog"
 #define WATCHDOG_IPMI    "IPMI"
 
-/* A fact that is not known is "", 0 or false. */
+/* The properties of a watchdog device. An unknown one is "", 0 or false. */
 struct watchdog_traits {
 	char path[WATCHDOG_PATH_MAX];
 	char identity[33];
-	bool lacks_magic_close; /* according to the driver's options */
-	bool is_alarm_only;     /* according to the driver's options */
-	bool is_disarmed;       /* an option of its module prevents the reset */
-	bool is_nowayout;       /* it cannot be stopped */
-	unsigned least_s;       /* the shortest timeout that it accepts */
-	unsigned timeout_s;     /* its timeout, once the keeper has set it */
-	char holder[16];        /* another program that has it open */
-	bool is_keepers;        /* the keeper has it open */
+	/* The driver does not report WDIOF_MAGICCLOSE. */
+	bool lacks_magic_close;
+	/* The driver reports WDIOF_ALARMONLY. */
+	bool is_alarm_only;
+	bool is_disarmed;   /* an option of its module prevents the reset */
+	bool is_nowayout;   /* it cannot be stopped */
+	unsigned least_s;   /* the shortest timeout that it accepts */
+	unsigned timeout_s; /* its timeout, once the keeper has set it */
+	char holder[16];    /* another program that has it open */
+	bool is_keepers;    /* the keeper has it open */
 };
 
 /* The devices that match a value of the parameter watchdog_device. */
 struct watchdog_survey {
-	unsigned tolerance_s;           /* set by the caller; 0: none */
+	/*
+	 * The cluster's tolerance, which the caller fills in; 0: there is none.
+	 */
+	unsigned tolerance_s;
 	char wanted[WATCHDOG_PATH_MAX]; /* the parameter's value */
 	bool is_virtual;                /* the node is a virtual machine */
 	unsigned n;
@@ -132,9 +148,10 @@ enum watchdog_trust {
 };
 
 /*
- * limit_s is the longest time until the reset that the lease allows. ret_why,
- * unless NULL, gets the reason or "". A device of which nothing is known is
- * trusted; the keeper judges it again when it has opened it.
+ * Decides whether the device will reset the node in time. limit_s is the
+ * longest time until the reset that the lease allows. ret_why, unless NULL,
+ * gets the reason against the device, or "". A device of which nothing is known
+ * is trusted; the keeper judges it again after opening it.
  */
 enum watchdog_trust decide_watchdog_trust(const struct watchdog_traits *device,
     bool is_virtual, unsigned limit_s, struct why *ret_why);
@@ -143,8 +160,11 @@ enum watchdog_trust decide_watchdog_trust(const struct watchdog_traits *device,
 unsigned decide_watchdog_trust_reset_s(
     const struct watchdog_traits *device, unsigned timeout_s);
 
-/* Returns the timeout to request for a reset within goal_s, or the shortest one
- * if the device is too slow for that. Returns 0 if goal_s is 0. */
+/*
+ * Returns the timeout to set so that the device resets the node within goal_s,
+ * or the device's shortest timeout if it is too slow for that. Returns 0 if
+ * goal_s is 0.
+ */
 unsigned decide_watchdog_trust_timeout_s(
     const struct watchdog_traits *device, unsigned goal_s);
 
@@ -157,7 +177,7 @@ unsigned decide_watchdog_trust_order(const struct watchdog_survey *survey,
     unsigned goal_s, unsigned limit_s, unsigned ret_order[WATCHDOG_DEVICES_MAX],
     struct why *ret_why);
 
-/* Appends a reason to a list of them. */
+/* Appends a reason to the text in list, separated by a semicolon. */
 void decide_watchdog_trust_append(struct why *list, const char *reason);
 
 #endif

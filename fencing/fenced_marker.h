@@ -15,7 +15,10 @@ struct why;
 #define FENCED_MARKER_DIRECTORY "/run/gaussha"
 #define FENCED_MARKER_PATH      FENCED_MARKER_DIRECTORY "/fenced"
 
-/* Returns true when the file is synced, otherwise false with the reason. */
+/*
+ * Creates the marker file, with the reason for the fencing as its content, and
+ * syncs it. Returns false and sets *why if that fails.
+ */
 bool fenced_marker_set(const char *reason, struct why *why);
 
 void fenced_marker_remove(void);
@@ -23,7 +26,7 @@ void fenced_marker_remove(void);
 /* Returns true with the reason if this node must not start anything. */
 bool fenced_marker_forbids(struct why *why);
 
-/* For tests: replaces FENCED_MARKER_PATH. The text is not copied. */
+/* For tests: uses other_path as the marker file. The string is not copied. */
 void fenced_marker_use(const char *other_path);
 
 #endif

@@ -20,8 +20,10 @@ lease_return(struct lease *lease)
 	lease->is_returning = lease->must_report = true;
 }
 
-/* Called for the sender's own entry in a beat. Returns true if the entry is a
- * returned lease. */
+/*
+ * Handles the entry that a beat has about its own sender. Returns true if the
+ * entry says that the sender has given up its lease.
+ */
 static bool
 handle_return(
     struct lease_peer *sender, const struct lease_echo *echo, struct moment now)
@@ -42,8 +44,8 @@ handle_return(
 #define GRACE_MS 3000
 /*
  * If the previous keeper's last renewal was older than this at its exit, the
- * node may be isolated. It then gets no grace period, which would outlast the
- * other nodes' wait.
+ * node may be isolated. It then gets no grace period, because the other nodes
+ * would stop waiting for its lease before that period ends.
  */
 #define ISOLATED_MS 700
 
@@ -152,7 +154,7 @@ votes_for(const struct lease *lease, uint64_t number)
 	return votes;
 }
 
-/* Returns the newest beat that no longer counts. */
+/* Returns the number of the newest beat that can no longer renew the lease. */
 static uint64_t
 lease_oldest(const struct lease *lease)
 {
@@ -231,8 +233,11 @@ lease_on_group(
 void
 lease_want(struct lease *lease, bool is_wanted, struct moment now)
 {
-	/* A lease that was not kept up may end at any moment. Start again, or a
-	 * new primary could be killed before the first renewal. */
+	/*
+	 * A lease that was not renewed while it was unwanted may end at any
+	 * moment. Discard it, or a new primary could be killed before the first
+	 * renewal.
+	 */
 	if (is_wanted && !lease->is_wanted) {
 		lease->wanted_at = now;
 		lease->end = MOMENT_UNSET;
@@ -332,10 +337,10 @@ is_late(const struct lease *lease, struct moment now)
 }
 
 /*
- * A beat that is sent between the regular ones answers another node. It
- * contains a new request only if the last request is useless. Otherwise two
- * nodes that get no lease would answer each other's urgent requests without
- * end.
+ * Returns true if the next beat must request a renewal. An extra beat, which
+ * only replies to another node, does so only if the last request is obsolete or
+ * old. Otherwise two nodes that get no lease would answer each other's urgent
+ * requests without end.
  */
 static bool
 needs_request(const struct lease *lease, struct moment now)
@@ -386,8 +391,8 @@ lease_next(struct lease *lease, struct moment now, struct lease_beat *ret_beat)
 }
 
 /*
- * With a tolerance, echoes are sent at once: the lease is too short for them to
- * wait for the next regular beat.
+ * In a cluster with a tolerance (tolerance.h), acknowledgements are sent at
+ * once: the lease is too short to delay them until the next regular beat.
  */
 bool
 lease_hurries(const struct lease *lease)
@@ -412,8 +417,10 @@ handle_echo(struct lease *lease, uint32_t sender, const struct lease_echo *echo)
 		    lease, lease->sent[echo->number % LEASE_SENT_MAX]);
 }
 
-/* Returns true if this node has received the acknowledged beat itself. Then the
- * wait for that lease is already set. */
+/*
+ * Returns true if this node has itself received the beat that the echo
+ * acknowledges. In that case it already knows how long to wait for that lease.
+ */
 static bool
 has_received(const struct lease *lease, const struct lease_echo *echo)
 {
@@ -459,7 +466,10 @@ adopt_blind_period(
 		wait_for(lease, lease->votes.voters[i].node, until);
 }
 
-/* Sets the echo for the peer's beat, and the wait for its lease. */
+/*
+ * Accepts the peer's lease request: schedules the acknowledgement, and records
+ * how long this node must wait for that lease to expire.
+ */
 static void
 lease_promise(struct lease *lease, struct lease_peer *peer, uint64_t number,
     uint32_t lease_ms, struct moment now)
@@ -523,8 +533,8 @@ kill_time(const struct lease *lease)
 }
 
 /*
- * The grace period applies only until the first lease is granted, not after a
- * lease has expired.
+ * GRACE_MS applies only until the first lease is granted, not after a lease has
+ * expired.
  */
 struct moment
 lease_ends(const struct lease *lease)
@@ -610,8 +620,10 @@ lease_direct_ask(const struct lease *lease, uint64_t group, struct moment now,
 	return true;
 }
 
-/* Sets the wait for the requester's lease, unless the same beat was already
- * received through corosync. */
+/*
+ * Extends the time for which this node waits for the requester's lease, unless
+ * the same beat was already received through corosync.
+ */
 bool
 lease_direct_on_request(struct lease *lease, uint64_t group, uint32_t asker,
     const struct lease_question *question, struct moment now)

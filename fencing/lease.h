@@ -30,15 +30,20 @@
 
 #define LEASE_NODES_MAX  16 /* the same as in partition.h */
 #define LEASE_BEAT_MS    200
-#define LEASE_HASHES_MAX 8  /* the same as in addresses.h */
-#define LEASE_SENT_MAX   64 /* beats with a known sending time */
-/* For each node, an echo and a remembered wait. */
+#define LEASE_HASHES_MAX 8 /* the same as in addresses.h */
+/* The sending times of this many recent beats are kept. */
+#define LEASE_SENT_MAX 64
+/*
+ * A beat has up to two entries for each node: an acknowledgement, and the time
+ * for which that node may still have a lease.
+ */
 #define LEASE_ECHOES_MAX (2 * LEASE_NODES_MAX)
 
 struct lease_votes {
-	unsigned quorum;       /* votes needed; 0: unknown */
+	unsigned quorum;       /* votes needed for quorum; 0: unknown */
 	unsigned device_votes; /* the quorum device's present votes */
-	bool is_tentative;     /* this partition may not act on them yet */
+	/* This partition is not yet allowed to act on these votes. */
+	bool is_tentative;
 	unsigned nvoters;
 	struct {
 		uint32_t node;
@@ -48,62 +53,101 @@ struct lease_votes {
 
 struct lease_echo {
 	uint32_t node;
-	/* The newest beat received from the node. number 0: not an echo, but a
-	 * wait that the sender remembers. */
+	/*
+	 * The node's newest beat, which this entry acknowledges. If number is
+	 * 0, the entry acknowledges nothing and only reports left_ms.
+	 */
 	uint64_t epoch, number;
-	uint32_t left_ms; /* until the node's lease has certainly expired */
+	/* Time until the node's lease has certainly expired. */
+	uint32_t left_ms;
 };
 
-/* The message that each keeper sends. */
+/*
+ * The message that each keeper sends to the group, to request its own lease and
+ * to acknowledge the requests of others.
+ */
 struct lease_beat {
-	uint64_t epoch;    /* a random number for each start of the sender */
-	uint64_t number;   /* to be acknowledged; 0: no lease requested */
-	uint32_t lease_ms; /* the sender's T_wait, less a second */
+	uint64_t epoch; /* a random number for each start of the sender */
+	/* The receivers acknowledge this number; 0: no lease is requested. */
+	uint64_t number;
+	/*
+	 * The receivers must wait this long plus one second (T_wait) before
+	 * they assume that the sender has no lease.
+	 */
+	uint32_t lease_ms;
 	/* The sender was started recently and does not know which beats it has
 	 * acknowledged before. For this long, any node may have a lease. */
 	uint32_t blind_ms;
-	bool is_urgent;   /* the sender needs a reply at once */
-	unsigned nhashes; /* the sender's client addresses */
+	bool is_urgent; /* the sender needs a reply at once */
+	/* The hashes of the sender's client addresses. */
+	unsigned nhashes;
 	uint32_t hashes[LEASE_HASHES_MAX];
 	unsigned nechoes;
 	struct lease_echo echoes[LEASE_ECHOES_MAX];
 };
 
 struct lease_peer {
-	uint32_t node;          /* 0: unused entry */
-	uint64_t echoed;        /* our newest beat that it acknowledged */
-	uint64_t direct;        /* like echoed, but by a direct message */
-	uint64_t epoch, number; /* its newest beat */
-	uint32_t lease_ms;      /* from its newest beat */
-	bool is_due;            /* that beat was not acknowledged yet */
-	bool has_reported;      /* it has reported its waits in this group */
+	uint32_t node; /* 0: unused entry */
+	/* This node's newest beat that the peer has acknowledged. */
+	uint64_t echoed;
+	/* Like echoed, but acknowledged by a direct message. */
+	uint64_t direct;
+	uint64_t epoch, number; /* the peer's newest beat */
+	uint32_t lease_ms;      /* lease_ms in the peer's newest beat */
+	/* This node has yet to acknowledge the peer's newest beat. */
+	bool is_due;
+	/*
+	 * Since the group last changed, the peer has reported which nodes may
+	 * still have a lease.
+	 */
+	bool has_reported;
 	unsigned nhashes;
 	uint32_t hashes[LEASE_HASHES_MAX];
-	struct moment over; /* its lease has certainly expired from then on */
-	/* The value of over at its last direct request. */
+	/* From this time on, the peer's lease has certainly expired. */
+	struct moment over;
+	/*
+	 * The value that `over` got when the peer last requested its lease by a
+	 * direct message.
+	 */
 	struct moment direct_over;
 };
 
 /*
- * The limits that the nodes of a pair have agreed on (lease_pair.h); 0 means no
- * limit.
+ * In a pair, each node promises to stop its primary within a time limit after
+ * it has lost contact with the other (lease_pair.h). A limit of 0 means no such
+ * promise.
  */
 struct lease_pair {
-	/* The quorum device and the other keeper support limits. */
+	/*
+	 * This node's quorum device and the other keeper, respectively, support
+	 * these limits.
+	 */
 	bool has_device, has_peer;
-	int64_t offered_ms;    /* this node's limit, as it announces it */
-	int64_t limit_ms;      /* this node's limit that is in force */
-	int64_t peer_ms;       /* the other node's limit */
-	struct moment covered; /* this node's limit counts from here */
-	/* When the other node's limit has passed, judging by its beats. */
+	int64_t offered_ms; /* this node's limit, as it announces it */
+	int64_t limit_ms;   /* this node's limit that is in force */
+	int64_t peer_ms;    /* the other node's limit */
+	/* This node's limit is measured from this time. */
+	struct moment covered;
+	/*
+	 * The earliest time at which the other node's limit can have passed,
+	 * calculated from its beats.
+	 */
 	struct moment over;
 };
 
-/* The lease state that a keeper passes to the next keeper on its node. */
+/*
+ * The lease state that a keeper leaves for its successor when it is restarted.
+ */
 struct lease_handover {
-	int64_t wait_ms;    /* the longest promised T_wait that may still run */
-	struct moment ends; /* lease_ends() at its exit; 0: unknown */
-	int64_t late_ms;    /* the age of the last renewal at its exit */
+	/*
+	 * The longest T_wait that the old keeper has promised to other nodes,
+	 * and that may not have passed yet.
+	 */
+	int64_t wait_ms;
+	/* lease_ends() when the old keeper exited; 0: unknown. */
+	struct moment ends;
+	/* The age of the lease's last renewal when the old keeper exited. */
+	int64_t late_ms;
 };
 
 struct lease {
@@ -112,26 +156,37 @@ struct lease {
 	struct lease_times times; /* zeros: not connected to corosync yet */
 	struct moment started;
 	struct lease_handover inherited;
-	/* The longest T_wait that this node has promised, and its end. */
+	/*
+	 * The longest time for which this node has promised to wait for another
+	 * node's lease, and when that wait ends.
+	 */
 	int64_t promised_ms;
 	struct moment promised_until;
 	struct lease_votes votes; /* present votes */
 	bool is_wanted;
 	struct moment wanted_at;
-	uint64_t number;   /* of the last beat */
-	uint64_t former;   /* beats up to this number no longer count */
-	uint64_t returned; /* last beat of a returned lease */
-	bool is_returning; /* the next beat reports the return */
+	uint64_t number; /* the number of the last beat sent */
+	uint64_t former; /* beats up to this number no longer count */
+	/* The last beat of a lease that lease_return() has given up. */
+	uint64_t returned;
+	/* The next beat must announce that this node has given up its lease. */
+	bool is_returning;
 	struct moment sent[LEASE_SENT_MAX];
-	struct moment
-	    until[LEASE_SENT_MAX]; /* the end that each beat asks for */
-	uint32_t asked_ms;         /* lease_ms in the last beat */
-	uint64_t granted;          /* the beat from which end was taken */
-	struct moment end;         /* end of the lease; 0: there is none */
+	/* For each beat, the lease's end if a majority acknowledges the beat.
+	 */
+	struct moment until[LEASE_SENT_MAX];
+	uint32_t asked_ms; /* lease_ms in the last beat */
+	/* The number of the beat that has last renewed the lease. */
+	uint64_t granted;
+	struct moment end;     /* end of the lease; 0: there is none */
 	struct moment renewed; /* sending time of the last acknowledged beat */
 	unsigned nhashes;
 	uint32_t hashes[LEASE_HASHES_MAX];
-	bool must_report; /* the group has changed: report all waits */
+	/*
+	 * The next beat is due at once, and must report which nodes may still
+	 * have a lease.
+	 */
+	bool must_report;
 	struct lease_peer peers[LEASE_NODES_MAX];
 	struct lease_pair pair;
 };
@@ -141,13 +196,22 @@ void lease_init(struct lease *lease, uint64_t epoch, struct moment now);
 struct lease_handover lease_hand_over(
     const struct lease *lease, bool is_exit, struct moment now);
 
-/* Must follow lease_init() if a keeper has run since the node's boot. */
+/*
+ * Adopts the lease state of this node's previous keeper. Must follow
+ * lease_init() if a keeper has run since the node's boot.
+ */
 void lease_inherit(struct lease *lease, const struct lease_handover *handover);
 
-/* Sets the times for later beats, when corosync's timeouts change. */
+/*
+ * Sets the durations that later beats use. Called when corosync's timeouts
+ * change.
+ */
 void lease_set_times(struct lease *lease, const struct lease_times *times);
 
-/* The quorum device's votes must be for the group's ring. */
+/*
+ * Updates the votes. The quorum device's votes in them must have been cast for
+ * the ring in which the keepers' group is now.
+ */
 void lease_on_votes(struct lease *lease, const struct lease_votes *votes);
 
 void lease_on_group(struct lease *lease, uint32_t self, const uint32_t nodes[],
@@ -157,13 +221,15 @@ void lease_on_group(struct lease *lease, uint32_t self, const uint32_t nodes[],
 void lease_set_hashes(
     struct lease *lease, const uint32_t *hashes, unsigned nhashes);
 
-/* True if the node has last reported an address with this hash. */
+/* Returns true if the node's last beat listed an address with this hash. */
 bool lease_has_hash(const struct lease *lease, uint32_t node, uint32_t hash);
 
 void lease_want(struct lease *lease, bool is_wanted, struct moment now);
 
-/* Returns the beat to be sent now, or false if there is none. Must be called
- * every LEASE_BEAT_MS, and when lease_hurries(). */
+/*
+ * Fills in the beat to be sent now, or returns false if there is none. Must be
+ * called every LEASE_BEAT_MS, and when lease_hurries() returns true.
+ */
 bool lease_next(
     struct lease *lease, struct moment now, struct lease_beat *ret_beat);
 
@@ -195,7 +261,10 @@ struct moment lease_expires(const struct lease *lease);
  */
 struct moment lease_over(const struct lease *lease, uint32_t node);
 
-/* True if all members of the group have reported their waits. */
+/*
+ * Returns true if each of these nodes has reported, since the group last
+ * changed, which nodes may still have a lease.
+ */
 bool lease_all_reported(
     const struct lease *lease, const uint32_t nodes[], unsigned nnodes);
 
@@ -204,18 +273,18 @@ bool lease_all_reported(
  *
  * A holder that runs nothing any more discards its lease and all its beats, and
  * tells the group. Corosync delivers that message after those beats and before
- * any later one, so a receiver may drop every wait that it has learned through
- * corosync. It keeps a wait from a direct request (see below), because that
- * request may be newer than the message.
+ * any later one, so a receiver may stop waiting for a lease that was requested
+ * through corosync. The receiver still waits for a lease that was requested by
+ * a direct message (see below), because that request may be newer.
  *
- * The message is the holder's own wait with no time left. Releases before 0.5.0
- * ignore it, and wait for the expiry.
+ * The message is a lease_echo for the holder itself, with left_ms 0. GaussHA
+ * versions before 0.5.0 ignore it, and wait for the expiry.
  */
 
 /*
- * Returns the lease early. The caller must have stopped everything that the
- * lease protected. Does nothing while the lease is wanted, or if it was
- * returned already.
+ * Gives up the lease before it expires. The caller must have stopped everything
+ * that the lease protected. Does nothing while the lease is wanted, or if it
+ * was given up already.
  */
 void lease_return(struct lease *lease);
 
@@ -248,7 +317,10 @@ struct lease_reply {
 	uint64_t epoch, number;
 };
 
-/* The direct message to each node. number 0: no request. */
+/*
+ * What a keeper sends directly to each other node: its own lease request, and
+ * its replies to theirs. If question.number is 0, there is no request.
+ */
 struct lease_direct_message {
 	struct lease_question question;
 	unsigned nreplies;
@@ -259,14 +331,18 @@ bool lease_direct_equal(
     const struct lease_direct_message *a, const struct lease_direct_message *b);
 
 /*
- * Fills in a direct request for the lease. Returns false if none is due, as
- * long as Corosync delivers beats.
+ * Fills in a lease request to be sent directly to the other nodes. Returns
+ * false unless this node holds a lease whose renewal through Corosync is
+ * overdue.
  */
 bool lease_direct_ask(const struct lease *lease, uint64_t group,
     struct moment now, struct lease_question *ret_question);
 
-/* Returns true if the request must be acknowledged. The wait for that lease is
- * then set. */
+/*
+ * Handles a lease request that asker has sent directly. Returns true if the
+ * caller must acknowledge it; the function has then recorded how long this node
+ * must wait for the expiry of asker's lease.
+ */
 bool lease_direct_on_request(struct lease *lease, uint64_t group,
     uint32_t asker, const struct lease_question *question, struct moment now);
 

@@ -150,7 +150,10 @@ lease_pair_on_beat(struct lease *lease, struct lease_peer *peer,
 	peer->lease_ms = beat->lease_ms;
 	pair->peer_ms = announced_ms;
 	lease_pair_promise(lease, peer, now);
-	/* A new limit counts from now, or it could have passed already. */
+	/*
+	 * A limit that is just being introduced is measured from now; otherwise
+	 * it could have passed already.
+	 */
 	if (pair->limit_ms == 0)
 		pair->covered = now;
 	pair->limit_ms = repeated_ms;

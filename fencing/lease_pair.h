@@ -20,8 +20,8 @@
  * other node has stopped.
  *
  * A beat announces the sender's limit and repeats the receiver's, in an entry
- * for node 0, which earlier releases ignore. A shorter limit applies at once, a
- * longer one when the other node has repeated it.
+ * for node 0, which older GaussHA versions ignore. A shorter limit applies at
+ * once, a longer one when the other node has repeated it.
  *
  * Pure.
  */
@@ -36,38 +36,50 @@ struct lease_peer;
 
 /* The observations of this node's quorum device (qdevice/facts.h). */
 struct lease_evidence {
-	struct moment at;    /* when it was gathered; 0: the device has none */
-	struct moment quiet; /* this node was quiet from this time until at */
-	struct moment covered; /* last time that the other node was not quiet */
+	/* When the device made them; 0: it has made none. */
+	struct moment at;
+	/*
+	 * From this time until `at`, this node reached the gateway and received
+	 * nothing from the other node.
+	 */
+	struct moment quiet;
+	/*
+	 * The last time at which the other node was not preparing to take over.
+	 */
+	struct moment covered;
 };
 
 /*
- * Extends this node's limit by the evidence. If the other node has passed its
- * limit, ends the wait for its lease.
+ * Applies the quorum device's observations. They may postpone the time at which
+ * this node must stop its primary. If they prove that the other node's time
+ * limit has passed, this node stops waiting for that node's lease.
  */
 void lease_pair_on_evidence(struct lease *lease,
     const struct lease_evidence *evidence, struct moment now);
 
-/* Returns true if the other node has passed its limit. */
+/*
+ * Returns true if the evidence proves that the other node's time limit has
+ * passed, so that its primary has stopped.
+ */
 bool lease_pair_is_over(
     const struct lease *lease, const struct lease_evidence *evidence);
 
 /*
- * Removes this node's limit once it may act alone. The limit returns when the
- * other node is back.
+ * Cancels this node's time limit; called once the node may act alone. The limit
+ * applies again when the other node is back.
  */
 void lease_pair_release(struct lease *lease);
 
 /*
- * Returns true if a node that was last covered at this time is still within its
- * limit, and need not stop yet.
+ * Returns true if a node need not stop its primary yet, because limit_ms,
+ * measured from the time `covered`, is not about to pass.
  */
 bool lease_pair_is_within(
     int64_t limit_ms, struct moment covered, struct moment now);
 
 /*
- * Advances *covered to the time in the evidence, unless the limit has passed
- * already.
+ * Advances *covered, from which limit_ms is measured, to evidence->covered,
+ * unless the limit has passed already.
  */
 void lease_pair_extend(int64_t limit_ms, const struct lease_evidence *evidence,
     struct moment now, struct moment *covered);
@@ -82,13 +94,16 @@ void lease_pair_offer(struct lease *lease);
 
 void lease_pair_cover(struct lease *lease, struct moment sent);
 
-/* Returns end, or margin_ms before the limit if that is earlier. */
+/*
+ * Returns end, or the time margin_ms before this node's limit passes if that is
+ * earlier.
+ */
 struct moment lease_pair_limit(
     const struct lease *lease, struct moment end, int64_t margin_ms);
 
 /*
- * Restarts the wait for the peer's limit, because the peer may be covered as of
- * now.
+ * Makes this node wait for the peer's whole time limit again, because the peer
+ * may measure its limit from now.
  */
 void lease_pair_promise(
     struct lease *lease, const struct lease_peer *peer, struct moment now);

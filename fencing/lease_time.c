@@ -14,7 +14,7 @@ lease_time_wait_ms(int64_t lease_ms)
 	return lease_ms + LEASE_TIME_MARGIN_MS;
 }
 
-/* Time for two beats, because one may be lost. */
+/* Time for two lease requests, because one may be lost. */
 #define BEATS_MS 400
 
 unsigned
@@ -27,8 +27,8 @@ lease_time_watchdog_s(int64_t lease_ms)
 }
 
 /*
- * The shortest timeout that leaves time for a restart of the keeper, even on a
- * busy host.
+ * The shortest watchdog timeout that leaves time for a restart of the keeper,
+ * even on a busy host.
  */
 #define RESET_LEAST_S 3
 

@@ -27,8 +27,10 @@
 int64_t lease_time_ms(
     uint32_t token, uint32_t consensus, uint32_t sync_timeout);
 
-/* T_wait: time after a node's last echo until the lease that it renewed has
- * certainly expired. */
+/*
+ * Returns T_wait: how long a node must wait after acknowledging a lease
+ * request, until that lease has certainly expired.
+ */
 int64_t lease_time_wait_ms(int64_t lease_ms);
 
 /*
@@ -40,10 +42,11 @@ int64_t lease_time_wait_ms(int64_t lease_ms);
 unsigned lease_time_watchdog_s(int64_t lease_ms);
 
 /*
- * Returns the timeout to request, at most lease_time_watchdog_s(). The survivor
- * of a pair gets the quorum device's vote only if its new ring forms within a
- * lease after the other keeper fell silent. So the reset of that keeper's node
- * must leave corosync token + consensus to detect it.
+ * Returns the watchdog timeout to set, at most lease_time_watchdog_s(). The
+ * survivor of a pair gets the quorum device's vote only if its new ring forms
+ * within one lease after the other keeper fell silent. So the watchdog must
+ * reset that keeper's node early enough to leave corosync the time token +
+ * consensus to detect the loss.
  */
 unsigned lease_time_reset_s(
     uint32_t token, uint32_t consensus, uint32_t sync_timeout);

@@ -14,11 +14,15 @@
  * timeout, so a longer one would delay the recovery from every stall.
  */
 #define TOKEN_MAX_MS 3000
-/* A single broken link must be known this long before T, so that the keepers
- * choose the node to drop before Corosync does. */
+/*
+ * knet must report a broken link this long before the tolerance has passed, so
+ * that the keepers choose the node to drop before Corosync does.
+ */
 #define LINK_LEAD_MS    1200
 #define DEVICE_LEAST_MS 5000
-/* The watchdog is fed only while the last renewal is at most this old. */
+/*
+ * The watchdog is fed only while the lease's last renewal is at most this old.
+ */
 #define RENEWAL_MS 800
 /* Time from a new ring to the quorum device's vote, on a busy host. */
 #define VOTE_MS 1400
@@ -33,7 +37,7 @@ struct tolerance_timers
 tolerance_timers(unsigned tolerance_s)
 {
 	uint32_t stall_ms = tolerance_s * 1000;
-	/* Corosync requires a consensus of at least 1.2 tokens. */
+	/* Corosync requires that consensus is at least 1.2 times token. */
 	uint32_t token_ms = (stall_ms + REJOIN_MS) / 220 * 100;
 
 	if (token_ms > TOKEN_MAX_MS)
@@ -111,9 +115,10 @@ tolerance_lease(const struct tolerance_cluster *cluster)
 		return times;
 	}
 	/*
-	 * Half of the nodes cannot renew a lease before they have a new ring.
-	 * If a keeper hangs, that ring begins to form only after its node's
-	 * reset, so the lease must last for both.
+	 * A partition with exactly half of the nodes cannot renew a lease
+	 * before it has a new ring. If a keeper hangs, that ring begins to form
+	 * only after the watchdog has reset its node, so the lease must last
+	 * for the reset and for the forming of the ring.
 	 */
 	times.lease_ms = longer(times.lease_ms,
 	    reset_ms + cluster->token_ms + cluster->consensus_ms + VOTE_MS);

@@ -34,12 +34,15 @@ struct tolerance_timers {
 
 struct tolerance_timers tolerance_timers(unsigned tolerance_s);
 
-/* Returns the T of Corosync's effective timers, or 0 if they have none. */
+/*
+ * Returns the tolerance in seconds from which these Corosync timers were
+ * derived, or 0 if they match no tolerance.
+ */
 unsigned tolerance_of(uint32_t token_ms, uint32_t consensus_ms);
 
 /*
  * Returns how long a process that reports twice a second may be silent before
- * it counts as hung: usual_ms, or more if T requires it.
+ * it counts as hung: usual_ms, or more if the tolerance requires it.
  */
 int64_t tolerance_silence_ms(unsigned tolerance_s, int64_t usual_ms);
 
@@ -53,31 +56,51 @@ struct tolerance_cluster {
 
 struct lease_times {
 	unsigned tolerance_s; /* 0: none */
-	int64_t lease_ms;     /* T_lease: from a beat to the latest reset */
-	int64_t kill_ms;      /* databases are killed this long before that */
-	int64_t wait_ms;      /* T_wait: from a beat until the others act */
 	/*
-	 * The longest T_wait of any release with this configuration. A keeper
-	 * that has just started assumes that it had promised this wait.
+	 * T_lease: the time from a lease request until the watchdog must have
+	 * reset the node.
+	 */
+	int64_t lease_ms;
+	/* Databases are killed this long before the lease ends. */
+	int64_t kill_ms;
+	/*
+	 * T_wait: the time from a lease request until the other nodes may
+	 * assume that the lease has expired.
+	 */
+	int64_t wait_ms;
+	/*
+	 * The longest T_wait that any GaussHA version uses with this
+	 * configuration. A keeper that has just started assumes that its
+	 * predecessor has promised to wait this long.
 	 */
 	int64_t blind_ms;
-	/* A pair's lease without evidence from the quorum device; 0: the
-	 * cluster has no such limit. */
+	/*
+	 * In a pair, how long a node may keep its primary without an
+	 * acknowledgement or evidence from the quorum device (lease_pair.h); 0:
+	 * there is no such limit.
+	 */
 	int64_t pair_ms;
-	/* The watchdog's wanted and longest timeout; 0: none fits. */
+	/*
+	 * The preferred and the longest allowed timeout of the watchdog; 0: the
+	 * lease is too short for a watchdog.
+	 */
 	unsigned reset_s, limit_s;
 };
 
 /*
- * With a tolerance, databases are killed TOLERANCE_KILL_MS before a short lease
- * or a pair's limit ends. The other nodes wait TOLERANCE_GUARD_MS beyond a
- * short lease, and TOLERANCE_PAIR_GUARD_MS beyond a pair's limit.
+ * With a tolerance, databases are killed TOLERANCE_KILL_MS before a pair's time
+ * limit (lease_pair.h) ends, or before the lease ends in a cluster where no
+ * quorum device votes. The other nodes wait TOLERANCE_PAIR_GUARD_MS beyond such
+ * a limit, and TOLERANCE_GUARD_MS beyond such a lease.
  */
 #define TOLERANCE_KILL_MS       500
 #define TOLERANCE_GUARD_MS      200
 #define TOLERANCE_PAIR_GUARD_MS 600
 
-/* Returns the times of any cluster, with or without a tolerance. */
+/*
+ * Returns the durations of the lease and the watchdog for any cluster, with or
+ * without a tolerance.
+ */
 struct lease_times tolerance_lease(const struct tolerance_cluster *cluster);
 
 #endif

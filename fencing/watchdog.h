@@ -18,17 +18,23 @@ struct why;
 
 struct watchdog {
 	int fd; /* -1: not open */
-	/* From the survey, corrected by what the open device reports. */
+	/*
+	 * The properties from watchdog_survey(), corrected by what the open
+	 * device reports.
+	 */
 	struct watchdog_traits traits;
 	unsigned set_s;      /* the requested timeout */
 	bool is_unstoppable; /* an attempt to stop it failed */
 };
 
-/* Notes what a driver's options (WDIOF_*) say about its device. */
+/* Sets the traits that follow from a driver's option flags (WDIOF_*). */
 void watchdog_parse_options(unsigned options, struct watchdog_traits *traits);
 
-/* Leaves the timeout as it is. Returns false with the reason if the device does
- * not exist, is in use, or is not a watchdog. */
+/*
+ * Opens the device, which starts it, without changing its timeout. Returns
+ * false with the reason if the device does not exist, is in use, or is not a
+ * watchdog.
+ */
 bool watchdog_open(struct watchdog *watchdog,
     const struct watchdog_traits *surveyed, struct why *why);
 
@@ -37,14 +43,18 @@ bool watchdog_open(struct watchdog *watchdog,
 bool watchdog_adopt(struct watchdog *watchdog, int fd,
     const struct watchdog_traits *surveyed, struct why *why);
 
-/* The device may refuse or round the value; traits.timeout_s has the result. 0
- * keeps the present timeout. */
+/*
+ * Sets the timeout. The device may refuse or round the value; traits.timeout_s
+ * has the result. 0 keeps the present timeout.
+ */
 void watchdog_set(struct watchdog *watchdog, unsigned timeout_s);
 
 bool watchdog_feed(struct watchdog *watchdog, struct why *why);
 
-/* Returns true if it was stopped and closed. Otherwise it keeps running and
- * is_unstoppable is set. */
+/*
+ * Stops and closes the device. If that fails, returns false and sets
+ * is_unstoppable; the device keeps running.
+ */
 bool watchdog_stop(struct watchdog *watchdog, struct why *why);
 
 /* Closes the device without stopping it. */

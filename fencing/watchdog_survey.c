@@ -23,8 +23,10 @@
 #define SOFTDOG_MODULE "/sys/module/softdog"
 #define IPMI_MODULE    "/sys/module/ipmi_watchdog"
 
-/* Reads the beginning of a file, without a final newline. It is "" if the file
- * cannot be read. */
+/*
+ * Reads the beginning of a file, without a final newline. ret_text is "" if the
+ * file cannot be read.
+ */
 static bool
 read_text(const char *directory, const char *name, char *ret_text, size_t size)
 {
@@ -68,7 +70,8 @@ watchdog_survey_is_virtual(const char *root)
 	char text[8192];
 
 	/*
-	 * Look for the first processor's hypervisor flag. A host can hide it.
+	 * Look for the hypervisor flag of the first processor. A hypervisor can
+	 * hide the flag, so the DMI names are checked too.
 	 */
 	(void)read_text(root, "proc/cpuinfo", text, sizeof(text));
 	if (strstr(text, " hypervisor") != NULL)
@@ -116,8 +119,11 @@ watchdog_survey_disarms_softdog(const char *options)
 	       (command != NULL && strncmp(command, "<not set>", 9) != 0);
 }
 
-/* Each loading of softdog logs two lines, of which the first says
- * "initialized". */
+/*
+ * Returns true if the kernel's log shows that softdog was last loaded with an
+ * option that prevents or delays the reset. Each load of the module logs two
+ * lines, of which the first says "initialized".
+ */
 static bool
 log_says_disarmed(const char *root)
 {
@@ -143,8 +149,11 @@ log_says_disarmed(const char *root)
 	return is_disarmed;
 }
 
-/* sysfs does not show softdog's options, only the kernel's log does. The log is
- * long and gets overwritten, so it is read once for each loading. */
+/*
+ * sysfs does not show softdog's options, only the kernel's log does. The log is
+ * long and gets overwritten, so it is read only once after each load of the
+ * module.
+ */
 static bool
 is_softdog_disarmed(const char *root)
 {
@@ -162,9 +171,12 @@ is_softdog_disarmed(const char *root)
 	return is_disarmed;
 }
 
-/* Without CONFIG_WATCHDOG_SYSFS a device has no attributes. The drivers that
- * need special treatment report their own name as the identity, and softdog has
- * no parent device. */
+/*
+ * Infers the identity of a device that has no attributes in sysfs (no
+ * CONFIG_WATCHDOG_SYSFS). For the drivers that need special treatment, the
+ * identity is the driver's name; softdog is recognized by having no parent
+ * device.
+ */
 static void
 infer_identity(
     const char *root, const char *directory, struct watchdog_traits *device)
@@ -205,7 +217,10 @@ read_class(const char *root, int number, struct watchdog_traits *device)
 		device->is_disarmed = is_softdog_disarmed(root);
 }
 
-/* A driver outside the kernel's watchdog class has only /dev/watchdog. */
+/*
+ * Reads the properties of an old driver that is not in /sys/class/watchdog and
+ * offers only /dev/watchdog.
+ */
 static void
 read_legacy(const char *root, struct watchdog_traits *device)
 {
@@ -220,7 +235,7 @@ read_legacy(const char *root, struct watchdog_traits *device)
 		return;
 	strcpy(device->identity, WATCHDOG_IPMI);
 	device->is_disarmed = strcmp(text, "none") == 0;
-	/* The pretimeout is a part of the timeout. */
+	/* The timeout must be longer than the pretimeout, which it includes. */
 	device->least_s = read_number(directory, "pretimeout") + 1;
 	(void)read_text(directory, "nowayout", text, sizeof(text));
 	device->is_nowayout = text[0] == 'Y';
@@ -326,8 +341,9 @@ note_holder(const char *root, const char *process, const char *opened,
 }
 
 /*
- * Finds the devices that a process has open by their names, because stat() on a
- * descriptor would hang if its file server does.
+ * Finds the watchdog devices that a process has open. It compares the paths in
+ * /proc/PID/fd, because stat() on a descriptor would hang if the file's server
+ * hangs.
  */
 static void
 scan_process(

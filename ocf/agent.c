@@ -30,8 +30,9 @@ decide_degradation(
 {
 	if (is_degraded) {
 		/*
-		 * A degraded result after a healthy one is a new failed action
-		 * in Pacemaker, so start again.
+		 * If the resource was already degraded, keep the stored time.
+		 * After a healthy result, Pacemaker lists a new failed action,
+		 * so store the present time.
 		 */
 		if (degradation->begun_s != 0 && degradation->due_s == 0)
 			return DEGRADATION_WAIT;
@@ -97,8 +98,10 @@ lookup_meta(const char *name)
 	return meta_value;
 }
 
-/* Returns 0 if failures never expire, or if the value has a format that only
- * Pacemaker supports. */
+/*
+ * Returns the resource's failure-timeout in seconds. Returns 0 if failures
+ * never expire, or if the value has a format that only Pacemaker can parse.
+ */
 static unsigned
 failure_timeout_s(const char *resource, struct moment deadline)
 {
@@ -115,9 +118,11 @@ failure_timeout_s(const char *resource, struct moment deadline)
 }
 
 /*
- * Returns true if migration-threshold is 1, with which a single failure moves
- * the resource. An expired failure does not, unless on-fail=block prevents its
- * expiry. In that case the record is left to the administrator.
+ * Returns true if migration-threshold is 1, so that a single failure moves the
+ * resource. The expired failure that the agent adds to clear a degraded result
+ * would then move it too, if on-fail=block prevents the expiry. So with this
+ * threshold the agent leaves the degraded result for the administrator to clean
+ * up.
  */
 static bool
 moves_at_once(const char *resource, struct moment deadline)
@@ -129,7 +134,10 @@ moves_at_once(const char *resource, struct moment deadline)
 	       strcmp(value, "1") == 0;
 }
 
-/* Call this after each recurring monitor of the resource. */
+/*
+ * Removes Pacemaker's record of a degraded result once the resource is healthy
+ * again. Must be called after each recurring monitor.
+ */
 static void
 update_degradation(
     const char *resource, bool is_degraded, struct moment deadline)
@@ -184,8 +192,10 @@ meta(const char *name)
 	return param_from_environment(full);
 }
 
-/* Parses a positive number. Returns the default if there is none, or for any
- * other text. */
+/*
+ * Parses a positive number. Returns `otherwise` if text is NULL or anything
+ * else.
+ */
 static int64_t
 positive(const char *text, int64_t otherwise)
 {
@@ -207,7 +217,7 @@ is_called(const char *action, const char *name)
 /*
  * Returns a deadline before Pacemaker's timeout. At the timeout Pacemaker kills
  * the action and reports a failure without a reason, so a tenth of the time is
- * reserved for ending child processes and reporting one.
+ * reserved for ending child processes and reporting a reason.
  */
 static struct moment
 deadline_of(struct moment begun)

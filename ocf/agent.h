@@ -25,22 +25,31 @@ struct param;
  *
  * Pacemaker lists a degraded result among the failed actions but does not count
  * it as a failure. failure-timeout removes only counted failures, so the record
- * would stay until the next start. This code adds a failure that has already
- * expired: Pacemaker then removes both, without any other effect. `crm_resource
- * --cleanup` is not used, because it would restart the virtual address of a
- * running primary.
+ * would stay until the next start. The agent therefore adds a failure that has
+ * already expired: Pacemaker then removes that failure and the record, without
+ * any other effect. `crm_resource --cleanup` is not used, because it would
+ * restart the virtual address of a running primary.
  */
 
-/* Data that one monitor stores for the next, in seconds since 1970. */
+/*
+ * What a monitor stores for the next one about a degraded result. The times are
+ * in seconds since 1970.
+ */
 struct degradation {
 	int64_t begun_s; /* first degraded result; 0 if there is none */
-	int64_t due_s;   /* when its record can be removed; 0 if unknown */
+	/*
+	 * When Pacemaker's record of that result can be removed; 0 if unknown.
+	 */
+	int64_t due_s;
 };
 
 enum degradation_step {
 	DEGRADATION_WAIT,
 	DEGRADATION_REMEMBER, /* store the changed struct */
-	/* healthy again: find out when the record expires */
+	/*
+	 * The resource is healthy again: find out when Pacemaker's record of
+	 * the degraded result can be removed.
+	 */
 	DEGRADATION_LOOK_UP,
 	DEGRADATION_CLEAR,
 };
@@ -52,7 +61,7 @@ enum degradation_step decide_degradation(
 
 /* Arguments of an action in addition to its parameters. */
 struct call {
-	const char *action; /* "monitor" */
+	const char *action; /* for example "monitor" */
 	const char
 	    *instance; /* OCF_RESOURCE_INSTANCE without ":0"; never NULL */
 	unsigned check_level; /* OCF_CHECK_LEVEL, or 0 */
@@ -74,7 +83,7 @@ struct agent_action {
 };
 
 struct agent {
-	const char *name;    /* "opengauss" */
+	const char *name;    /* for example "opengauss" */
 	const char *version; /* version of the agent */
 	const char *brief;   /* short description, one line */
 	/* long description, with empty lines between paragraphs */
@@ -82,8 +91,11 @@ struct agent {
 	const struct param *params;
 	size_t nparams;
 	size_t params_size; /* size of the struct that the parameters fill */
-	/* NULL, or replaces invalid values by the last valid ones before an
-	 * action reads them. Sets *ret_error if it has replaced all of them. */
+	/*
+	 * An optional hook that runs before an action reads the parameters, and
+	 * replaces invalid values by the last valid ones. It sets *ret_error if
+	 * it could replace all invalid values.
+	 */
 	void (*recall_params)(const struct call *call, struct why *ret_error);
 	/* One row for each <action> in the meta-data: two monitors have two
 	 * rows. */
@@ -96,11 +108,11 @@ struct agent {
  * success, running-promoted, and not-running for a probe, reports *why as the
  * exit reason, or a general text if that is empty.
  *
- * Invalid parameters that recall_params() leaves result in OCF_ERR_CONFIGURED,
- * with these exceptions: Actions on a running resource use the default in place
- * of an invalid value; a start refuses such a value with OCF_ERR_ARGS, which
- * affects only its node. If a required parameter is missing or invalid, a stop
- * succeeds and a probe reports "not running".
+ * Parameters that are still invalid after recall_params() result in
+ * OCF_ERR_CONFIGURED, with these exceptions: Actions on a running resource use
+ * the default in place of an invalid value; a start refuses such a value with
+ * OCF_ERR_ARGS, which affects only its node. If a required parameter is missing
+ * or invalid, a stop succeeds and a probe reports "not running".
  *
  * metadata_text is the output of metadata_print(), generated when the program
  * was built, so that the agent does not need to load libxml2.

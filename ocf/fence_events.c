@@ -47,8 +47,10 @@ read_time_s(const char *text)
 	return (int64_t)timegm(&when) - read_offset_s(rest);
 }
 
-/* Returns false without a target or a time. Other names that do not fit are
- * left empty. */
+/*
+ * Reads one fencing from the history. Returns false if it has no target or no
+ * time. Any other name that is too long is left empty.
+ */
 static bool
 read_event(const struct xpath_element *element, struct fence_event *ret_event)
 {

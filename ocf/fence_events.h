@@ -15,13 +15,13 @@ struct xpath_document;
 #define FENCE_EVENTS_MAX 32
 #define FENCE_NAME_MAX   64
 
-/* A successful "off" or "reboot". */
+/* A successful fencing, with the action "off" or "reboot". */
 struct fence_event {
 	int64_t when_s;
 	char target[FENCE_NAME_MAX];
-	char delegate[FENCE_NAME_MAX]; /* node that executed it, or "" */
-	char client[FENCE_NAME_MAX];   /* program that requested it */
-	char origin[FENCE_NAME_MAX];   /* node of that program */
+	char delegate[FENCE_NAME_MAX]; /* node that fenced the target, or "" */
+	char client[FENCE_NAME_MAX];   /* program that requested the fencing */
+	char origin[FENCE_NAME_MAX];   /* node on which that program ran */
 };
 
 /* If the history is longer, the list keeps the newest events. */

@@ -102,8 +102,10 @@ content_type(enum param_type type)
 	return "string";
 }
 
-/* Includes the short description and the default in the long one, because pcs
- * shows only the latter. */
+/*
+ * Writes the descriptions of a parameter. The long one repeats the short one
+ * and the default, because pcs shows only the long one.
+ */
 static void
 describe_parameter(struct document *document, const struct param *row)
 {
@@ -246,8 +248,10 @@ last_blank(const char *text, size_t length)
 	return length;
 }
 
-/* Paragraphs are separated by an empty line in the text, and by break_with in
- * roff. */
+/*
+ * Writes the text's paragraphs, which are separated by empty lines. The roff
+ * request break_with is put between them.
+ */
 static void
 put_paragraphs(FILE *out, const char *text, const char *break_with)
 {

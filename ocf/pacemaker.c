@@ -187,8 +187,10 @@ bool
 pacemaker_set_attributes(const struct attribute *attributes, size_t nattributes,
     struct moment deadline, struct why *why)
 {
-	/* Static, because the stack of a daemon that locks its memory is
-	 * limited. */
+	/*
+	 * These arrays are static, because a daemon that locks its memory has a
+	 * small stack.
+	 */
 	static struct run updates[RUNS_MAX];
 	static char names[RUNS_MAX][OPTION_MAX], values[RUNS_MAX][OPTION_MAX];
 	static const char *argv[RUNS_MAX][4];
@@ -238,9 +240,9 @@ build_attribute_command(struct attribute_command *attribute_command,
 }
 
 /*
- * Uses crm_attribute instead of cibadmin: if another client changes the nodes
- * section, Pacemaker since 2.1.6 makes its controllers hold an election and
- * join again.
+ * Uses crm_attribute instead of cibadmin: if any other tool changes the CIB's
+ * nodes section, Pacemaker since 2.1.6 makes its controllers hold an election
+ * and join again.
  */
 bool
 pacemaker_set_permanent(const struct attribute *attribute, const char *node,
@@ -456,8 +458,10 @@ pacemaker_report_failure(
 	return run(&fail, why);
 }
 
-/* Sets the time of the failure first, because a failure without a time would
- * count. */
+/*
+ * Sets last-failure before fail-count, because Pacemaker would treat a fail
+ * count without a time as a real failure.
+ */
 bool
 pacemaker_expire_failure(const char *resource, int64_t begun_s,
     struct moment deadline, struct why *why)
@@ -534,8 +538,10 @@ pacemaker_fence(const char *node, struct moment deadline, struct why *why)
 	return run(&fence, why);
 }
 
-/* A constraint may name the address or its group, and the database or its
- * clone. */
+/*
+ * The colocation constraint may name the vip resource or its group, and the
+ * database resource or its clone.
+ */
 void
 pacemaker_vips_path(
     const char *database, char ret_path[PACEMAKER_VIPS_PATH_MAX])

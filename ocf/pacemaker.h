@@ -42,10 +42,10 @@ bool pacemaker_members(
     struct nodes *ret_members, struct moment deadline, struct why *why);
 
 /*
- * Sets at most 32 transient attributes of this node in parallel; they are
- * deleted when the node leaves the cluster. A NULL value deletes an attribute.
- * Returns true once Pacemaker's daemon on this node has accepted all of them,
- * which is before they are in the CIB.
+ * pacemaker_set_attributes() sets at most 32 transient attributes of this node
+ * in parallel; they are deleted when the node leaves the cluster. A NULL value
+ * deletes an attribute. Returns true once Pacemaker's daemon on this node has
+ * accepted all of them, which is before they are in the CIB.
  */
 struct attribute {
 	const char *name;
@@ -86,8 +86,10 @@ bool pacemaker_get_attribute(const char *node, const char *name,
 bool pacemaker_get_property(const char *node, const char *name,
     char ret_value[ATTRIBUTE_MAX], struct moment deadline);
 
-/* Reads a transient attribute of all nodes in this partition by a single query.
- * Returns false if no node has it. */
+/*
+ * pacemaker_get_everywhere() reads a transient attribute of all nodes in this
+ * partition by a single query. Returns false if no node has it.
+ */
 struct node_attribute {
 	char node[NODE_NAME_MAX];
 	char value[ATTRIBUTE_MAX];
@@ -115,14 +117,18 @@ void pacemaker_change_prefix(
 
 /*
  * Reports a failure of the resource on this node, as a failed monitor would.
- * Pacemaker treats it as unpromoted and records a failed action. For a dead
- * primary delete the score instead, which results in a regular demote.
+ * Pacemaker then treats the resource as unpromoted, and records a failed
+ * action. For a dead primary, delete the promotion score instead, which results
+ * in a regular demote.
  */
 bool pacemaker_report_failure(
     const char *resource, struct moment deadline, struct why *why);
 
-/* Adds a failure of the resource on this node that has already expired.
- * Pacemaker removes it together with the record of the last failure. */
+/*
+ * Adds a failure of the resource on this node, dated begun_s so that it has
+ * already expired. Pacemaker then removes it, together with its record of the
+ * last failed action.
+ */
 bool pacemaker_expire_failure(const char *resource, int64_t begun_s,
     struct moment deadline, struct why *why);
 
@@ -149,7 +155,8 @@ bool pacemaker_fence(const char *node, struct moment deadline, struct why *why);
  */
 
 struct known_node {
-	uint32_t id;  /* 0: the controller has not seen it as a member */
+	/* 0: the controller has never seen the node as a member. */
+	uint32_t id;
 	bool is_lost; /* it has left the cluster */
 	char name[NODE_NAME_MAX];
 };
@@ -159,7 +166,7 @@ struct known_nodes {
 	struct known_node nodes[NODES_MAX];
 };
 
-/* list is the output of `crm_node --list`. */
+/* Parses list, which is the output of `crm_node --list`. */
 void pacemaker_parse_nodes(const char *list, struct known_nodes *ret_known);
 
 bool pacemaker_known_nodes(
@@ -181,8 +188,10 @@ bool pacemaker_forget_node(
 
 #define PACEMAKER_VIPS_PATH_MAX 1024
 
-/* Writes the XPath expression that finds the parameter ip of each enabled
- * address of the database. Pure. */
+/*
+ * Writes the XPath expression that finds the parameter ip of each vip resource
+ * that is colocated with the database's primary and not disabled. Pure.
+ */
 void pacemaker_vips_path(
     const char *database, char ret_path[PACEMAKER_VIPS_PATH_MAX]);
 

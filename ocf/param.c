@@ -198,7 +198,10 @@ read_row(const struct param *row, const char *text, bool lenient,
 	       fall_back(row, ret_value, NULL);
 }
 
-/* Reads all values twice, so that nothing is stored unless all are valid. */
+/*
+ * Parses all values in a first pass and stores them in a second, so that
+ * nothing is stored unless all are valid.
+ */
 static bool
 read_rows(const struct param *rows, size_t nrows,
     const char *(*lookup)(const char *name), bool lenient, void *ret_values,

@@ -26,10 +26,11 @@ struct param {
 	/* default, as a user would write it; NULL if the parameter is
 	 * required */
 	const char *fallback;
-	unsigned min, max;   /* PARAM_COUNT and PARAM_SECONDS only */
-	const char *choices; /* PARAM_CHOICE only: "restart failover" */
-	bool unique;         /* must be different for each resource */
-	bool reloadable;     /* a change needs reload-agent, not a restart */
+	unsigned min, max; /* PARAM_COUNT and PARAM_SECONDS only */
+	/* PARAM_CHOICE only: the valid words, such as "restart failover". */
+	const char *choices;
+	bool unique;     /* must be different for each resource */
+	bool reloadable; /* a change needs reload-agent, not a restart */
 	/* Additional check of a value, or NULL. Returns NULL if the value is
 	 * valid, otherwise the end of a sentence that begins with the value:
 	 * "is no absolute path". Pure. */
@@ -61,7 +62,10 @@ bool param_read_what_fits(const struct param *rows, size_t nrows,
     const char *(*lookup)(const char *name), void *ret_values,
     size_t values_size, struct why *why);
 
-/* As param_read(), for one row and its member of *values. text may be NULL. */
+/*
+ * Like param_read(), but parses `text` as the value of a single row, into that
+ * row's member of *values. If text is NULL, the default is used.
+ */
 bool param_read_one(
     const struct param *row, const char *text, void *values, struct why *why);
 
@@ -74,7 +78,7 @@ void param_describe_values(
  * OCF_RESKEY_<name>. */
 const char *param_from_environment(const char *name);
 
-/* Replaces that variable for this process. */
+/* Sets the environment variable OCF_RESKEY_<name> of this process to text. */
 bool param_override(const char *name, const char *text);
 
 #endif

@@ -16,7 +16,10 @@
 #define LIBRARY "libxml2.so.2"
 #endif
 
-/* Only the part of this buffer that the output fills takes memory. */
+/*
+ * The size of the buffer for a tool's output. Only the part that the output
+ * fills uses memory.
+ */
 #define OUTPUT_MAX ((size_t)64 << 20)
 
 /* clang-format off */
@@ -89,13 +92,19 @@ xpath_parse(const char *text)
 	document = calloc(1, sizeof(*document));
 	if (document == NULL)
 		return NULL;
-	/* An exit reason or a description in another encoding must not hide the
-	 * rest of the document. */
+	/*
+	 * If the text is not valid UTF-8, parse it as Latin-1: an exit reason
+	 * or a description in another encoding must not make the whole document
+	 * unreadable.
+	 */
 	document->tree = read_tree(text, NULL);
 	if (document->tree == NULL)
 		document->tree = read_tree(text, "ISO-8859-1");
-	/* Pacemaker prints no DTD. Without one there are no entities, and each
-	 * attribute is a single text. */
+	/*
+	 * Reject a document with a DTD, which Pacemaker never prints. Without a
+	 * DTD there are no entities, so each attribute's value is a single text
+	 * node.
+	 */
 	if (document->tree != NULL && document->tree->intSubset == NULL)
 		document->context = libxml.xmlXPathNewContext(document->tree);
 	if (document->context != NULL)

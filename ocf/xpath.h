@@ -3,7 +3,7 @@
  * xpath.h - searches the XML output of Pacemaker's tools with libxml2.
  *
  * The library is loaded at the first use, so that neither an agent's monitor
- * nor the keeper's own process has it.
+ * nor the keeper's own process loads it.
  */
 #ifndef OCF_XPATH_H
 #define OCF_XPATH_H
@@ -22,8 +22,10 @@ struct xpath_list {
 	const struct xpath_element *const *elements;
 };
 
-/* Returns NULL unless the text is a complete document. Every function below
- * accepts that NULL, and finds nothing in it. */
+/*
+ * Parses XML. Returns NULL unless the text is a complete document. The
+ * functions below accept a NULL document, and find nothing in it.
+ */
 struct xpath_document *xpath_parse(const char *text);
 
 /* Runs a tool and parses its standard output. Returns NULL if either fails. */

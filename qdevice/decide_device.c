@@ -10,8 +10,11 @@ has_node(const struct peer_message_nodes *nodes, uint32_t id)
 	return false;
 }
 
-/* Returns true if the peer runs, has this node in its last view, and has not
- * accepted a yield from it. During a change of the ring it reports no view. */
+/*
+ * Returns true if the peer runs, has this node in its last view, and has not
+ * yet accepted that this node gives up the vote. A peer whose ring is changing
+ * reports no view, and is assumed to have this node in it.
+ */
 static bool
 awaits_yield(
     const struct peer_liveness_peer *peer, uint32_t self, struct moment now)
@@ -88,8 +91,9 @@ decide_peer_counts(const struct facts *facts,
 	if (index == VOTE_NODES_MAX)
 		return false;
 	/*
-	 * Reject another installation than the roster has for this id, unless
-	 * the sender is in the ring: it may be new, and not in the roster yet.
+	 * Reject a sender whose installation differs from the one that the
+	 * roster has for its node id. A sender in the ring is accepted: it may
+	 * be a new node that the roster does not have yet.
 	 */
 	for (unsigned i = 0; i < facts->qdevice.nechoes; i++) {
 		const struct qdevice_echo *echo = &facts->qdevice.echoes[i];
@@ -101,7 +105,11 @@ decide_peer_counts(const struct facts *facts,
 		    message->epoch != facts->liveness.peers[index].member_epoch)
 			return false;
 	}
-	/* A gateway may replace the source of a message that it relays. */
+	/*
+	 * A gateway may replace the source address of a message that it relays,
+	 * so a relayed message is also accepted if it has the node's known
+	 * epoch.
+	 */
 	return config_has_address(&facts->config, message->sender, from) ||
 	       (message->way == PEER_MESSAGE_RELAYED &&
 		   message->epoch ==

@@ -23,13 +23,21 @@
  * that half gets no vote while this host answers pings, and its primary stops.
  */
 
-/* Time to notice that corosync has ended. */
+/*
+ * After SIGTERM, the device waits this long to notice that corosync has ended.
+ */
 #define EXIT_NOTICE_MS 500
-/* Less than the unit's TimeoutStopSec. */
+/*
+ * The device exits at most this long after SIGTERM. That is less than the
+ * TimeoutStopSec of its systemd unit.
+ */
 #define EXIT_LATEST_MS 8000
 
-/* Returns false while another node may still need this node's yield.
- * signalled is the time of the signal. */
+/*
+ * Returns true if the quorum device may exit; false while another node may
+ * still need its announcement that this node gives up the vote. signalled is
+ * the time of SIGTERM.
+ */
 bool decide_exit(
     const struct facts *facts, struct moment signalled, struct moment now);
 
@@ -46,15 +54,25 @@ bool decide_exit(
 /* A ring of this age is stable: links to running nodes come up within a
  * second. */
 #define REGISTER_SETTLED_MS 1500
-/* Wait no longer for a node that corosync reaches but that does not join. */
+/*
+ * After this time the device is registered, even if a node that corosync
+ * reaches has not joined the ring.
+ */
 #define REGISTER_WAIT_MS 10000
 
-/* Bit i is the i-th configured node. */
+/*
+ * The input of decide_register(). In a set, bit i is the i-th configured node.
+ */
 struct register_facts {
-	bool is_registered; /* by an earlier process of the quorum device */
-	uint32_t linked;    /* nodes that corosync reaches */
-	uint32_t members;   /* of corosync's ring */
-	int64_t settled_ms; /* since the ring was formed, or first checked */
+	/* An earlier process has already registered the device. */
+	bool is_registered;
+	uint32_t linked;  /* nodes that corosync reaches */
+	uint32_t members; /* of corosync's ring */
+	/*
+	 * Time since the ring was formed, or since this process first checked
+	 * it.
+	 */
+	int64_t settled_ms;
 	int64_t waited_ms;
 };
 
@@ -62,22 +80,24 @@ bool decide_register(const struct register_facts *facts);
 
 /*
  * May an administrator confirm that a missing node is off? That is allowed only
- * if it can help and nothing contradicts it.
- *
- * It is refused if the node shows a sign of life or was not in the last view,
- * if something other than the vote is missing, or if the local keeper started
- * after the last view.
+ * if it would get this partition the vote, and nothing contradicts it. It is
+ * refused if the node shows a sign of life or was not in the last view, if the
+ * vote is withheld for a reason that the confirmation does not remove, or if
+ * the local keeper started after the last view.
  */
 
-/* verdict is the result of decide_vote() for the same facts. */
+/*
+ * Decides for the node at this index. verdict is the result of decide_vote()
+ * for the same facts.
+ */
 enum qdevice_off decide_off(const struct vote_facts *facts,
     const struct vote_verdict *verdict, unsigned index);
 
 /*
  * Returns true if the message comes from the node whose id it has. A replaced
- * server or a clone has the key too. If it announced giving up the vote, this
- * half could act beside the real node, and its signs of life would prevent a
- * failover.
+ * server or a clone has the key too. If such a server announced that it gives
+ * up the vote, this half of the nodes could act while the real node does too.
+ * Its messages would also make a dead node look alive, and prevent a failover.
  */
 bool decide_peer_counts(const struct facts *facts,
     const struct peer_message *message, const struct address *from);

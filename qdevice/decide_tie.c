@@ -108,8 +108,11 @@ decide_tie_all_yielded(const struct vote_facts *facts,
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		if (is_member(facts, i))
 			yielded |= reports[i].yielded;
-	/* A member that is no longer configured is not in the set, and cannot
-	 * yield. */
+	/*
+	 * A view member that was removed from corosync.conf has no bit in
+	 * newest->members, and cannot give up the vote. So require a bit for
+	 * each member.
+	 */
 	return node_set_count(newest->members) == newest->nmembers &&
 	       others != 0 && (others & ~yielded) == 0;
 }

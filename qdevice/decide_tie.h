@@ -17,9 +17,12 @@ uint32_t decide_tie_missing(const struct vote_facts *facts);
  * partition can have that. */
 bool decide_tie_has_most(uint32_t set, unsigned nnodes);
 
-/* Returns true if all members are known to have installed this view. A member
- * that stored the view without receiving all confirmations cannot know whether
- * the others rely on it or on the previous one. */
+/*
+ * Returns true if all members of the view in `newest` are known to have
+ * installed it. A member that stored the view without receiving all
+ * confirmations cannot know whether the others rely on that view or on the
+ * previous one.
+ */
 bool decide_tie_is_complete(const struct vote_facts *facts,
     const struct vote_report reports[], const struct vote_report *newest);
 
@@ -46,9 +49,11 @@ bool decide_tie_is_leased(
 bool decide_tie_has_gateway(
     const struct vote_facts *facts, const struct vote_report reports[]);
 
-/* Returns true if the gateway is required to relay messages, but did not when
- * that was last tested. Then a missing node may be alive although it is
- * silent. */
+/*
+ * Returns true if the configuration requires the gateway to relay messages
+ * between the nodes, but it did not at the last test. Then a missing node may
+ * be alive although it is silent.
+ */
 bool decide_tie_lacks_relay(const struct vote_facts *facts);
 
 /*
@@ -58,8 +63,10 @@ bool decide_tie_lacks_relay(const struct vote_facts *facts);
 uint32_t decide_tie_living(
     const struct vote_facts *facts, const struct vote_report reports[]);
 
-/* Returns true if all missing members of the view have given up. That is their
- * own decision, so no other evidence is needed. */
+/*
+ * Returns true if all missing members of the view have announced that they give
+ * up the vote. They decided that themselves, so no other evidence is needed.
+ */
 bool decide_tie_all_yielded(const struct vote_facts *facts,
     const struct vote_report reports[], const struct vote_report *newest);
 
@@ -89,20 +96,23 @@ bool decide_tie_has_waited(struct moment act_at, struct moment now);
 bool decide_tie_are_fenced(const struct vote_keeper_state *keeper);
 
 /*
- * Returns true if this half is already allowed to act. It then keeps the vote
- * until the other nodes return.
+ * Returns true if this half of the nodes is already allowed to act. It then
+ * keeps the vote until the other nodes return.
  */
 bool decide_tie_is_latched(
     const struct vote_state *state, const struct vote_facts *facts);
 
 /*
- * Returns true if the evidence was interrupted while this half waited for the
- * missing nodes' leases to expire. The wait is then void.
+ * Returns true if the evidence that the missing nodes do not act was
+ * interrupted while this partition waited for their leases to expire. The time
+ * waited so far then no longer counts.
  */
 bool decide_tie_is_broken(bool is_holding, bool has_evidence);
 
-/* Returns true if the evidence of every member has lasted long enough, not only
- * this node's. */
+/*
+ * Returns true if every node of this partition, not only this one, has had
+ * evidence for long enough that the missing nodes do not act.
+ */
 bool decide_tie_all_are_due(
     const struct vote_facts *facts, const struct vote_report reports[]);
 

@@ -23,7 +23,8 @@ own(struct weighing *weighing)
 /*
  * Ends this node's continuity (decide_vote.h) in this view and all older ones.
  * Only a later view restores it, because other nodes may already rely on this
- * node's yield. So a yield that arrives late or is replayed does no harm.
+ * node's announcement that it gives up the vote. So such an announcement that
+ * arrives late or is replayed does no harm.
  */
 static void
 give_up(struct vote_state *state, uint64_t view)
@@ -37,11 +38,10 @@ give_up(struct vote_state *state, uint64_t view)
 }
 
 /*
- * Records the last view in which this process saw all members together. After
- * that, continuity can only end: a ring without a new view does not restore it.
- *
- * Otherwise a node that was frozen, and then briefly meets the other, would
- * have an old view and a new lease.
+ * Records the last view that this process saw active with all its members in
+ * the ring. Only a new view restores lost continuity (decide_vote.h); a new
+ * ring does not. Otherwise a node that was frozen, and then briefly meets the
+ * other node, would have an old view and a new lease.
  */
 static void
 note_view(struct vote_state *state, const struct vote_facts *facts)
@@ -53,8 +53,10 @@ note_view(struct vote_state *state, const struct vote_facts *facts)
 		state->seen_view = keeper->view;
 }
 
-/* Returns true if a view with other nodes was installed since this half began
- * to act. */
+/*
+ * Returns true if a view with other nodes was installed since this half of the
+ * nodes was allowed to act alone.
+ */
 static bool
 has_met_others(const struct vote_state *state, const struct vote_facts *facts)
 {
@@ -187,9 +189,11 @@ is_evidence(enum vote_reason reason)
 	       reason == VOTE_CONFIRMED_OFF;
 }
 
-/* Accepts an administrator's confirmation that the missing nodes are off,
- * unless one of them is alive. A sign of life refutes it for good, even if the
- * missing nodes are silent again later. */
+/*
+ * Accepts an administrator's confirmation that the missing nodes are off,
+ * unless one of them is alive. A sign of life invalidates the confirmation
+ * permanently, even if the missing nodes are silent again later.
+ */
 static enum vote_reason
 weigh_confirmation(const struct weighing *weighing)
 {
@@ -216,7 +220,10 @@ may_act_at(const struct vote_facts *facts, enum vote_reason reason)
 	return later;
 }
 
-/* Decides for a partition with half of the nodes and half of the last view. */
+/*
+ * Decides about a partition that has exactly half of the nodes, and exactly
+ * half of the last view's members.
+ */
 static enum vote_reason
 weigh_tie(struct weighing *weighing)
 {
@@ -316,24 +323,33 @@ ends_here(const struct weighing *weighing, enum vote_reason reason)
 		return false;
 	if (reason == VOTE_LIFE_SEEN && is_lower(weighing))
 		return true;
-	/* A missing node that is heard again may still yield, or join this
-	 * ring. */
+	/*
+	 * If a sign of life has interrupted the wait, keep the continuity while
+	 * the lease lasts: the missing node may still give up the vote, or join
+	 * this ring.
+	 */
 	if (decide_tie_is_broken(state->is_holding, is_evidence(reason)))
 		return reason != VOTE_LIFE_SEEN ||
 		       !decide_tie_is_leased(keeper, facts->now);
-	/* If one member has lost its continuity, this half cannot get the vote
-	 * any more. All its members yield, so that the other half need not wait
-	 * for them. */
+	/*
+	 * If one member has lost its continuity, this half cannot get the vote
+	 * any more. All its members give up the vote, so that the other half
+	 * need not wait for them.
+	 */
 	if (reason == VOTE_NO_CONTINUITY)
 		return true;
-	/* The lease has expired, so the missing nodes may act without this
-	 * one. */
+	/*
+	 * Give up if this node's lease has expired, because the missing nodes
+	 * may then act without it.
+	 */
 	return !state->is_holding && keeper->is_known &&
 	       !decide_tie_is_leased(keeper, facts->now);
 }
 
-/* Returns the view that this node announces to have given up, or 0. A partition
- * with the vote gives up nothing. */
+/*
+ * Returns the view in which this node announces that it gives up the vote, or
+ * 0. A node whose partition has the vote announces nothing.
+ */
 static uint64_t
 yields(const struct weighing *weighing, const struct vote_verdict *verdict)
 {
@@ -349,7 +365,10 @@ yields(const struct weighing *weighing, const struct vote_verdict *verdict)
 	return keeper->nmembers == 1 ? 0 : view;
 }
 
-/* Returns true if the missing evidence may arrive within moments. */
+/*
+ * Returns true if the vote is withheld for a reason that may disappear within
+ * moments, such as a report that has not arrived yet.
+ */
 static bool
 is_evidence_pending(enum vote_reason reason)
 {
@@ -373,10 +392,10 @@ is_early(const struct vote_state *state, const struct vote_facts *facts)
 }
 
 /*
- * Returns true while a missing node that has reappeared during the wait may
- * still join this ring. A ring with that node needs no continuity, so the vote
- * stays cast even if the continuity ends meanwhile. Otherwise a node that
- * returns late in the wait would stop the primary.
+ * Returns true while a missing node that has reappeared during the wait for its
+ * lease may still join this ring. A ring with that node needs no continuity, so
+ * the vote stays cast even if the continuity ends meanwhile. Otherwise a node
+ * that returns late in the wait would stop the primary.
  */
 static bool
 is_meeting(const struct weighing *weighing, enum vote_reason reason)
@@ -392,12 +411,11 @@ is_meeting(const struct weighing *weighing, enum vote_reason reason)
 }
 
 /*
- * Returns the view to give up. While the device starts it has no ring yet, but
- * its keeper may already be in an active view with all others. That view must
- * not be given up: no node waits for it, and this node would have no continuity
- * for as long as the view lasts.
- *
- * Any other view is given up until there is a ring, so that no node waits for a
+ * Returns the view in which this node gives up its continuity (decide_vote.h).
+ * While the device starts it has no ring yet, but its keeper may already be in
+ * an active view with all other nodes. That view is spared: no node waits for
+ * this one, and it could not get the vote for as long as the view lasts. Any
+ * other view is given up even without a ring, so that no node waits for a
  * Corosync that never starts.
  */
 static uint64_t
@@ -429,9 +447,9 @@ finish(struct weighing *weighing, struct vote_verdict *verdict)
 		state->interrupted = facts->now;
 	}
 	/*
-	 * A node without continuity in the keeper's view yields too, for
-	 * example if it was absent while the view was active. It can never get
-	 * the vote in that view.
+	 * A node without continuity in the keeper's view also announces that it
+	 * gives up the vote, for example if it was absent while the view was
+	 * active. It can never get the vote in that view.
 	 */
 	if (facts->has_corosync && facts->keeper.is_known && !verdict->cast &&
 	    !is_continuous(state, facts) &&

@@ -43,29 +43,55 @@
 
 struct why;
 
-/* If this process is paused for longer, its evidence is void. */
+/*
+ * If this process is paused for longer than this, its observations of the
+ * missing nodes no longer count.
+ */
 #define VOTE_SLEPT_MS 1000
-#define VOTE_GUARD_MS 1000 /* added to the lease that a half must wait for */
-/* If a missing node is heard again while this half of the cluster waits to
+/*
+ * Half of the nodes wait this much longer than the missing nodes' leases can
+ * last.
+ */
+#define VOTE_GUARD_MS 1000
+/*
+ * If a missing node is heard again while this half of the cluster waits to
  * continue alone, the vote remains cast for this long, but the half must not
- * act on it. In that time the node gives up, or a ring with it forms. */
+ * act on it. That leaves the missing node time to give up the vote, or to join
+ * the ring.
+ */
 #define VOTE_MEETING_MS 2000
 
-/* Must be zeroed when the process starts. */
+/*
+ * What decide_vote() remembers between calls. Must be zeroed when the process
+ * starts.
+ */
 struct vote_state {
-	struct moment last; /* the last decision */
+	struct moment last; /* when decide_vote() last ran */
 	uint64_t seen_view; /* last view that this process saw active */
-	uint64_t lost_view; /* no continuity in this view and all older ones */
-	bool is_holding;    /* voting for a half that must still wait */
-	uint32_t held;      /* the partition that is_holding refers to */
+	/*
+	 * In this view and all older ones, this node has given up its
+	 * continuity, and cannot help half of the nodes to get the vote.
+	 */
+	uint64_t lost_view;
+	/*
+	 * The device votes for half of the nodes, which must still wait for the
+	 * missing nodes' leases to expire.
+	 */
+	bool is_holding;
+	uint32_t held; /* the partition that is_holding refers to */
 	struct moment act_at;
 	bool is_due;
 	/* When a sign of life of a missing node interrupted the wait. */
 	struct moment interrupted;
-	/* Grows when an administrator's earlier confirmations become void. */
+	/*
+	 * A counter that is raised to invalidate an administrator's earlier
+	 * confirmations that nodes are off.
+	 */
 	uint32_t turn;
-	uint32_t latched;      /* the partition that may act; 0: none */
-	uint64_t latched_view; /* the last installed view at that time */
+	/* The half of the nodes that has been allowed to act; 0: none. */
+	uint32_t latched;
+	/* The last installed view when that half was allowed to act. */
+	uint64_t latched_view;
 };
 
 struct vote_verdict {
@@ -75,14 +101,20 @@ struct vote_verdict {
 	/* Do not send the vote to corosync yet, but call decide_vote()
 	 * again. */
 	bool wait;
-	bool gave_up; /* this decision gave up the continuity */
+	/*
+	 * With this decision, the node has given up its continuity (see above).
+	 */
+	bool gave_up;
 	/* The view in which this node announces that it gives up the vote; 0:
 	 * none. */
 	uint64_t yields;
 	struct vote_report report; /* to be sent to the other nodes */
 };
 
-/* Must be called at least four times a second, and after every change. */
+/*
+ * Decides whether the device votes for this partition. Must be called at least
+ * four times a second, and after every change of the facts.
+ */
 struct vote_verdict decide_vote(
     struct vote_state *state, const struct vote_facts *facts);
 

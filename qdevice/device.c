@@ -180,8 +180,10 @@ device_vote(struct device *device, struct ring ring, bool cast, struct why *why)
 	cs_error_t error = votequorum_qdevice_poll(
 	    device->handle, DEVICE_NAME, cast ? 1 : 0, id);
 
-	/* The ring has changed, or corosync is busy: it will request another
-	 * vote. */
+	/*
+	 * CS_ERR_MESSAGE_ERROR (the ring has changed) and CS_ERR_TRY_AGAIN
+	 * (corosync is busy) are not failures: the vote is sent again.
+	 */
 	return error == CS_OK || error == CS_ERR_MESSAGE_ERROR ||
 	       error == CS_ERR_TRY_AGAIN || refused(why, "vote", error);
 }

@@ -25,13 +25,19 @@
  * (decide_register()). That blocks while corosync does not answer.
  */
 
-/* Must be zeroed before the first use. */
+/*
+ * The state of the wait before the device is registered. Must be zeroed before
+ * the first use.
+ */
 struct registering {
 	struct ring_state_source *source; /* NULL: not started */
 	struct moment begun, settled;
 	uint64_t gathers;
-	/* Queried only once, because corosync spins while a request must wait
-	 * for its ring to be formed. */
+	/*
+	 * An earlier process has registered the device. This is queried only
+	 * once, because corosync spins while a request must wait for its ring
+	 * to be formed.
+	 */
 	bool is_registered;
 };
 
@@ -93,9 +99,10 @@ registering_end(struct registering *registering)
 
 /*
  * If corosync ends during a request, libqb waits 2 s for the reply. The other
- * half needs this node's yield sooner, or it loses the quorum and its primary.
- * So a thread waits for the end of the connection to corosync, and then shuts
- * down the socket to the daemon. The worker exits at its next event.
+ * half of the nodes must learn sooner that this node gives up the vote, or it
+ * loses the quorum and its primary. So a thread waits for the end of the
+ * connection to corosync, and then shuts down the socket to the daemon. The
+ * worker exits at its next event.
  */
 struct hangup_watch {
 	bool is_running;
@@ -135,7 +142,9 @@ hangup_watch_start(struct hangup_watch *watch, int corosync_fd, int daemon_fd)
 		(void)close(watch->stop_fd);
 }
 
-/* Must precede the closing of the connection to corosync. */
+/*
+ * Stops the thread. Must be called before the connection to corosync is closed.
+ */
 static void
 hangup_watch_stop(struct hangup_watch *watch)
 {
@@ -161,7 +170,9 @@ static struct {
 	struct hangup_watch hangup;
 	/* Used until the device is registered. */
 	struct registering registering;
-	/* Contains the configuration that was sent last. */
+	/*
+	 * The buffer for events; it keeps the configuration that was sent last.
+	 */
 	struct device_worker_event event;
 	bool is_config_sent;
 	struct moment beat;

@@ -25,13 +25,15 @@
 enum device_worker_kind {
 	/* Corosync does not run: why has the reason. */
 	DEVICE_WORKER_ABSENT = 1,
-	/* The configuration and the key, at first and after every change. */
+	/* config and key are set. Sent at the start and after every change. */
 	DEVICE_WORKER_CONFIG,
 	DEVICE_WORKER_RING, /* a new ring; corosync waits for the vote */
-	DEVICE_WORKER_BEAT, /* nothing new */
-	/* The device is being registered. Corosync replies when its ring has
-	 * formed, so until then silence does not mean that it hangs
-	 * (device.h). */
+	DEVICE_WORKER_BEAT, /* the worker is alive; nothing has changed */
+	/*
+	 * The device is being registered. Corosync replies when its ring has
+	 * formed, so until then the worker's silence does not mean that
+	 * corosync hangs (device.h).
+	 */
 	DEVICE_WORKER_JOINS,
 	/*
 	 * The device cannot be registered yet (decide_register()). Until the
@@ -65,15 +67,24 @@ struct device_worker {
 /* Runs in the child process, which worker_starter.h starts. */
 void device_worker_main(int fd);
 
-/* Disconnects from the worker. It ends by itself, at once or when corosync has
- * answered it. It must not be killed, because corosync may crash then. */
+/*
+ * Disconnects from the worker. The worker ends by itself, at once or when
+ * corosync has answered its pending call. It must not be killed, because
+ * corosync may crash then.
+ */
 void device_worker_leave(struct device_worker *worker);
 
-/* Returns false if the request could not be sent. */
+/*
+ * Asks the worker to pass the vote to corosync. Returns false if the request
+ * could not be sent.
+ */
 bool device_worker_vote(
     struct device_worker *worker, struct ring ring, bool cast);
 
-/* Does not block. Also returns WORKER_GONE as soon as corosync has ended. */
+/*
+ * Receives the worker's next event without blocking. Returns WORKER_GONE if the
+ * worker has ended, and also as soon as corosync has ended.
+ */
 enum worker_result device_worker_receive(
     struct device_worker *worker, struct device_worker_event *ret_event);
 

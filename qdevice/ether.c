@@ -235,7 +235,7 @@ ether_is_own(const struct address *address)
 
 #define IP_HEADER  20
 #define UDP_HEADER 8
-#define TTL        8 /* one router, and a reserve */
+#define TTL        8 /* enough for one router, with a reserve */
 #define UDP        17
 
 static void

@@ -11,9 +11,10 @@
 
 #define HUNG_MS 3000
 /*
- * With a tolerance, Corosync counts as hung this long after it. That is more
- * than DEVICE_WORKER_BEAT_MS, but so short that this node gives up the vote
- * while the other half's Corosync still waits for its own.
+ * In a cluster with a tolerance, Corosync counts as hung once it has been
+ * silent for the tolerance plus this time. It is longer than
+ * DEVICE_WORKER_BEAT_MS, but so short that this node gives up the vote while
+ * Corosync on the other nodes still waits for their device's vote.
  */
 #define HUNG_BEYOND_MS 700
 
@@ -52,9 +53,11 @@ apply_echo(const struct facts *facts, const struct qdevice_echo *echo,
     struct vote_keeper_state *keeper)
 {
 	unsigned index = config_index(&facts->config, echo->node);
-	/* The keeper determined these ages between the request and the answer.
-	 * Assume the earliest time for heard and the latest for sent, which is
-	 * the safe side. */
+	/*
+	 * The keeper measured received_ms and sent_ms at some time between this
+	 * daemon's request and its answer. Assume the earliest time for heard
+	 * and the latest for sent, which is the safe side.
+	 */
 	struct moment heard = moment_after(facts->asked, -echo->received_ms);
 	struct moment sent = moment_after(facts->answered, -echo->sent_ms);
 
@@ -88,8 +91,9 @@ are_fenced(const struct facts *facts)
 }
 
 /*
- * Returns false if the keeper reports no echo for a missing member of the view.
- * That member then counts as never having acknowledged the lease.
+ * Returns false if the keeper reports no lease acknowledgement for some missing
+ * member of the view. That member then counts as never having acknowledged this
+ * node's lease.
  */
 static bool
 has_all_echoes(
@@ -182,8 +186,11 @@ fill_missing(const struct facts *facts, unsigned index, struct moment now,
 		ret->hears |= BIT(index);
 	if (peer->yields != 0 && peer->yields >= facts->qdevice.view)
 		ret->yielded |= BIT(index);
-	/* Do not yield to a node that is still in the former ring: its Corosync
-	 * may hang, and then it yields too. */
+	/*
+	 * Ignore the rank of a node that is still in the former ring, so that
+	 * this node does not give up the vote for it: that node's Corosync may
+	 * hang, and then it gives up the vote too.
+	 */
 	if (facts->config.tolerance_s != 0 &&
 	    ring_equal(peer->message.ring, facts->former_ring))
 		return;
@@ -192,8 +199,10 @@ fill_missing(const struct facts *facts, unsigned index, struct moment now,
 		ret->ranks[index] = peer->message.rank;
 }
 
-/* Returns the administrator's confirmation. A confirmation for an earlier run
- * of this daemon does not count. */
+/*
+ * Returns the administrator's confirmation that missing nodes are off. A
+ * confirmation for an earlier run of this daemon does not count.
+ */
 static struct vote_off
 find_off(const struct facts *facts)
 {
@@ -210,8 +219,11 @@ find_off(const struct facts *facts)
 	return off;
 }
 
-/* Returns true if the gateway is required to relay messages, but did not when
- * that was last tested. */
+/*
+ * Returns true if the configuration requires the gateway to relay messages, but
+ * it did not relay those of a missing node while that node was last in the
+ * ring.
+ */
 static bool
 lacks_relay(const struct facts *facts)
 {
@@ -303,8 +315,10 @@ facts_fill_message(const struct facts *facts,
 	ret_message->nmembers = report->nmembers;
 	ret_message->yields = verdict->yields;
 	ret_message->rank = report->rank;
-	/* facts_pair_update() needs the members of the ring too. The vote
-	 * ignores them. */
+	/*
+	 * Also list the living members of the ring in hears, because the peer's
+	 * facts_pair_update() needs them. The vote ignores these entries.
+	 */
 	for (unsigned i = 0; i < count_nodes(facts); i++)
 		if (facts->config.tolerance_s != 0 && is_here(facts, i) &&
 		    lives(facts, i, now))
@@ -349,17 +363,24 @@ facts_relay(const struct facts *facts, struct moment now)
 }
 
 #define PAUSE_MS 500
-/* A node that reaches the gateway for this long has sent a message meanwhile.
+/*
+ * A node sends at least one message in this time, so it has sent one if it has
+ * reached the gateway for this long.
  */
 #define MESSAGE_MS 250
 /*
- * The assumed age of a peer's report that it hears this node. The real age can
- * be up to PEER_LIVENESS_WINDOW_MS; TOLERANCE_PAIR_GUARD_MS covers the
- * difference.
+ * When a peer reports that it hears this node, its last packet from this node
+ * is assumed to be this old. The real age can be up to PEER_LIVENESS_WINDOW_MS;
+ * TOLERANCE_PAIR_GUARD_MS covers the difference.
  */
 #define REPORT_AGE_MS 400
-/* With slower pings the evidence is too old to feed a watchdog, and a node that
- * has passed its limit could still believe that the gateway answers. */
+/*
+ * A pair gathers evidence (fencing/lease_pair.h) only if the interval of the
+ * gateway pings, and the time to detect a dead gateway, are within these
+ * bounds. With slower pings the evidence is too old to feed a watchdog, and a
+ * node that has passed its time limit could still believe that the gateway
+ * answers.
+ */
 #define INTERVAL_MAX_MS 300
 #define DOWN_MAX_MS     1000
 
@@ -374,7 +395,10 @@ is_possible(const struct facts *facts)
 	       rules->interval_ms * rules->tries_down <= DOWN_MAX_MS;
 }
 
-/* Returns true if enough gateways have answered all pings in that period. */
+/*
+ * Returns true if enough gateways have answered all pings sent between `from`
+ * and `to`.
+ */
 static bool
 have_answered(const struct setting *setting, const struct gateway gateways[],
     struct moment from, struct moment to)
@@ -405,7 +429,10 @@ reached_since(const struct setting *setting, const struct gateway gateways[],
 	return since;
 }
 
-/* Returns when this node last reached the gateways for MESSAGE_MS, or 0. */
+/*
+ * Returns the end of the last period of MESSAGE_MS in which enough gateways
+ * answered every ping, or 0.
+ */
 static struct moment
 reached_last(const struct setting *setting, const struct gateway gateways[])
 {
@@ -419,7 +446,10 @@ reached_last(const struct setting *setting, const struct gateway gateways[])
 	return last;
 }
 
-/* Returns the time of the last sign of life, as the vote counts them. */
+/*
+ * Returns the time of the peer's last sign of life. As for the vote, only
+ * messages count if only_signed is set.
+ */
 static struct moment
 silent_since(const struct facts *facts, const struct peer_liveness_peer *peer,
     struct moment now)
@@ -449,8 +479,10 @@ heard_by_peer(const struct facts *facts, const struct peer_liveness_peer *peer)
 	return MOMENT_UNSET;
 }
 
-/* Returns the last time at which the peer is known not to have been quiet, or
- * 0. */
+/*
+ * Returns the last time at which the peer is known not to have been preparing
+ * to take over (not "quiet", see facts.h), or 0.
+ */
 static struct moment
 find_cover(const struct pair_evidence *pair, const struct facts *facts,
     const struct peer_liveness_peer *peer, struct moment silent,
@@ -459,8 +491,8 @@ find_cover(const struct pair_evidence *pair, const struct facts *facts,
 	struct moment heard = heard_by_peer(facts, peer);
 
 	/*
-	 * A peer that has reported not hearing this node may be quiet, and
-	 * still running.
+	 * A peer that has reported not hearing this node may still be running,
+	 * and preparing to take over.
 	 */
 	if (peer->has_message && !moment_is_set(heard))
 		return heard;

@@ -20,7 +20,8 @@ struct facts {
 	bool has_corosync;
 	struct ring ring; /* seq 0: none */
 	struct ring former_ring;
-	uint32_t members; /* of the ring, as a set of indices in config */
+	/* The ring's members, as a set of indices into config.nodes. */
+	uint32_t members;
 	struct moment ring_since;
 	bool has_keeper_state; /* the keeper has answered */
 	struct qdevice qdevice;
@@ -38,12 +39,18 @@ uint32_t facts_set(
 void facts_fill(
     const struct facts *facts, struct moment now, struct vote_facts *ret_facts);
 
-/* Fills in everything but epoch, counter and way, which the caller sets. */
+/*
+ * Builds this node's message to the other quorum devices, except for epoch,
+ * counter and way, which the caller sets.
+ */
 void facts_fill_message(const struct facts *facts,
     const struct vote_verdict *verdict, struct moment now,
     struct peer_message *ret_message);
 
-/* Returns the silence after which Corosync counts as hung. */
+/*
+ * Returns for how many milliseconds Corosync may be silent before it counts as
+ * hung.
+ */
 int64_t facts_hung_ms(const struct facts *facts);
 
 enum qdevice_relay facts_relay(const struct facts *facts, struct moment now);
@@ -62,7 +69,10 @@ enum qdevice_relay facts_relay(const struct facts *facts, struct moment now);
  * Pure.
  */
 
-/* Must be zeroed before the first use. */
+/*
+ * The observations that fencing/lease_pair.h needs from the quorum device. Must
+ * be zeroed before the first use.
+ */
 struct pair_evidence {
 	struct moment awake; /* end of this process's last pause */
 	struct lease_evidence evidence;
@@ -76,9 +86,9 @@ void facts_pair_update(struct pair_evidence *pair, const struct facts *facts,
     const struct gateway gateways[], struct moment now);
 
 /*
- * Returns true if this node is quiet. It must then send ARP requests often:
- * they may be all that the other node receives from it, and long gaps would
- * look like silence.
+ * Returns true if this node reaches the gateways but receives nothing from the
+ * other node. It must then send ARP requests often: they may be all that the
+ * other node receives from it, and long gaps would look like silence.
  */
 bool facts_pair_is_quiet(const struct pair_evidence *pair);
 

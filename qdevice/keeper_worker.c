@@ -47,8 +47,9 @@ keeper_worker_main(int fd)
 		    sizeof(request.foreign_host));
 		request.kind = REQUEST_VOTE_STATUS;
 		/*
-		 * Take the time before the request, so that the keeper's echoes
-		 * seem a little older than they are, which is the safe side.
+		 * Take the time before the request, so that the lease
+		 * acknowledgements that the keeper reports seem a little older
+		 * than they are, which is the safe side.
 		 */
 		result.at = moment_now();
 		result.ok =

@@ -44,7 +44,7 @@ struct keeper_worker_question {
 bool keeper_worker_ask(struct keeper_worker *worker,
     const struct keeper_worker_question *question);
 
-/* Does not block. */
+/* Receives the keeper's answer from the worker, without blocking. */
 enum worker_result keeper_worker_receive(
     struct keeper_worker *worker, struct keeper_worker_answer *ret_answer);
 

@@ -20,11 +20,15 @@
 #define PEER_LIVENESS_WINDOW_MS 700
 /* How long a node's report about its ring remains valid. */
 #define PEER_LIVENESS_MESSAGE_MS 1000
-/* How long the relay counts as working after the last relayed message. This is
- * longer than corosync needs to detect the loss of a node. */
+/*
+ * The gateway counts as relaying messages for this long after the last relayed
+ * one. This is longer than corosync needs to detect the loss of a node.
+ */
 #define PEER_LIVENESS_RELAY_MS 5000
-/* The relay has failed if the last relayed message is this much older than the
- * last direct one. Both are sent at the same time. */
+/*
+ * The gateway has stopped relaying if the last relayed message is this much
+ * older than the last direct one. A node sends both at the same time.
+ */
 #define PEER_LIVENESS_BEHIND_MS 1000
 
 enum peer_liveness_sign {
@@ -42,22 +46,33 @@ struct peer_liveness_peer {
 	struct peer_message message;
 	struct moment message_at;
 	struct peer_message_past past;
-	uint64_t
-	    member_epoch; /* of its last message while it was in the ring */
-	uint64_t yields;  /* latest view that it gave up while it was missing */
-	/* Whether messages were relayed, in at least one direction, and whether
-	 * any arrived, when the node was last in the ring. */
+	/* The epoch of the last message that the peer sent while it was in the
+	 * ring. */
+	uint64_t member_epoch;
+	/*
+	 * The latest view in which the peer, while outside this node's ring,
+	 * has announced that it gives up the vote; 0: none.
+	 */
+	uint64_t yields;
+	/*
+	 * Recorded while the peer was last in the ring: whether the gateway
+	 * relayed messages in at least one direction, and whether any of the
+	 * peer's messages arrived.
+	 */
 	bool relay_worked, messages_came;
 };
 
 struct peer_liveness {
 	struct moment since;  /* start of the observation */
 	int64_t tolerance_ms; /* is added to PEER_LIVENESS_RELAY_MS */
-	/* By index in the configuration. */
+	/* The nodes, by their index in the configuration. */
 	struct peer_liveness_peer peers[VOTE_NODES_MAX];
 };
 
-/* Must be called after the start, and after a pause of this process. */
+/*
+ * Restarts the observation, so that all nodes count as alive for a while. Must
+ * be called after the start, and after a pause of this process.
+ */
 void peer_liveness_begin(struct peer_liveness *liveness, struct moment now);
 
 void peer_liveness_on_sign(struct peer_liveness *liveness, unsigned index,
@@ -106,19 +121,28 @@ bool peer_liveness_is_relayed(const struct peer_liveness *liveness,
  * half from getting the vote.
  */
 
-/* How long an answer is remembered. */
+/* How long another host's ARP reply for a missing node is remembered. */
 #define MAC_WATCH_MS 10000
-/* A node may have several interfaces in one network. */
+/*
+ * The number of hardware addresses kept for a node, which may have several
+ * interfaces in one network.
+ */
 #define MAC_WATCH_OWN_MAX 4
 
-/* Must be zeroed before the first use. */
+/*
+ * The hardware addresses that have answered ARP for each node. Must be zeroed
+ * before the first use.
+ */
 struct mac_watch {
 	struct {
 		/* Hardware addresses seen while the node was in the ring, the
 		 * latest first. */
 		unsigned nown;
 		uint8_t own[MAC_WATCH_OWN_MAX][QDEVICE_MAC];
-		/* Another address, seen since the node is missing. */
+		/*
+		 * A hardware address that is not the node's own, and has
+		 * answered for it since it left the ring.
+		 */
 		uint8_t foreign[QDEVICE_MAC];
 		struct moment heard; /* when foreign was seen; 0: never */
 	} nodes[CONFIG_NODES_MAX];

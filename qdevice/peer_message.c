@@ -28,7 +28,7 @@ static const struct field head_fields[] = {
 	{ FIELD_IS_NUMBER(struct peer_message, ring.seq, 8) },
 };
 
-/* These follow the list of members. */
+/* In a message, these fields follow the list of the view's members. */
 static const struct field view_fields[] = {
 	{ FIELD_IS_NUMBER(struct peer_message, nmembers, 1) },
 	{ FIELD_IS_NUMBER(struct peer_message, yields, 8) },

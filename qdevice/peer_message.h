@@ -45,25 +45,32 @@ struct peer_message {
 	uint64_t view; /* the last installed view */
 	struct peer_message_nodes members;
 	unsigned nmembers;
-	uint64_t yields; /* the view that it has given up; 0: none */
+	/* The view in which the sender has given up the vote; 0: none. */
+	uint64_t yields;
 	struct vote_rank rank;
 	/* Missing nodes that the sender considers alive. */
 	struct peer_message_nodes hears;
 	/*
-	 * Missing nodes from which the sender knows that they gave up the vote.
+	 * The missing nodes that have told the sender that they give up the
+	 * vote.
 	 */
 	struct peer_message_nodes yielded;
-	/* Nodes from which relayed messages arrive. */
+	/* The nodes whose messages reach the sender through the gateway. */
 	struct peer_message_nodes relayed;
-	uint32_t installation; /* cpg/roster.h; 0: unknown */
+	/* Identifies the sender's records (cpg/roster.h); 0: unknown. */
+	uint32_t installation;
 };
 
-/* Derives the key of the messages from the content of corosync's key file, so
- * that the secret itself is never used as a key. */
+/*
+ * Derives the messages' HMAC key from the content of corosync's key file, so
+ * that the secret itself is never used as a key.
+ */
 bool peer_message_key(
     const void *secret, size_t nsecret, uint8_t ret_key[SHA256_BYTES]);
 
-/* Returns the number of bytes, or 0 if the message does not fit. */
+/*
+ * Encodes and signs the message. Returns its length, or 0 if it does not fit.
+ */
 size_t peer_message_put(const struct peer_message *message,
     const uint8_t key[SHA256_BYTES], uint8_t ret_bytes[PEER_MESSAGE_BYTES_MAX]);
 
@@ -85,10 +92,11 @@ struct peer_message_past {
 };
 
 /*
- * Returns true and records the message if it is newer than all others that
- * arrived from the same epoch of its sender in the same way. Epochs have no
- * order. So a recorded message of an unknown old epoch is accepted, but does
- * not end the present epoch, which continues its own count.
+ * Returns true and records the message if its counter is higher than that of
+ * all earlier messages with the same epoch and the same way (direct or
+ * relayed). Epochs are random and have no order. So a replayed message of an
+ * unknown old epoch is accepted, but the counters of the present epoch stay in
+ * force.
  */
 bool peer_message_is_new(
     struct peer_message_past *past, const struct peer_message *message);

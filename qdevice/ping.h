@@ -19,14 +19,21 @@ struct why;
 struct echo {
 	int fd4, fd6; /* -1: not open */
 	uint16_t id;
-	uint64_t mark; /* random; a reply without it is for another process */
+	/*
+	 * A random number in each ping; a reply without it is for another
+	 * process.
+	 */
+	uint64_t mark;
 };
 
-/* Opens the sockets. If interface is "", the routing table selects it. */
+/*
+ * Opens the sockets. If interface is "", the routing table selects the
+ * interface.
+ */
 bool ping_open(struct echo *echo, const char *interface, struct why *why);
 void ping_close(struct echo *echo);
 
-/* Does not block. A ping that cannot be sent gets no reply. */
+/* Sends a ping without blocking. A failure to send looks like a lost reply. */
 void ping_send(struct echo *echo, const struct address *to, uint16_t number);
 
 /* Reads one packet. PACKET_OURS is a reply to a ping of this process. */
@@ -46,14 +53,19 @@ enum packet_origin ping_receive(
  * answered tries_up times in a row. */
 struct gateway {
 	bool answers;
-	/* Consecutive results that contradict the field answers. */
+	/*
+	 * Pings in a row whose result differs from the present value of
+	 * `answers`.
+	 */
 	unsigned run;
 	uint16_t ping; /* number of the last ping */
 	bool is_open;  /* the last ping has no reply yet */
 	bool is_asked; /* a ping was sent */
 	struct moment asked;
-	/* When the first and the last ping of the present series without a loss
-	 * were sent; 0: the last one was lost. */
+	/*
+	 * When the first and the last ping were sent of the present run of
+	 * answered pings; 0: the last ping was lost.
+	 */
 	struct moment first, last;
 };
 
@@ -76,7 +88,10 @@ uint16_t ping_gateway_next(struct gateway *gateway,
 void ping_gateway_on_reply(
     struct gateway *gateway, const struct gateway_rules *rules, uint16_t ping);
 
-/* Discards the state, after a pause of this process. */
+/*
+ * Resets the gateway to "does not answer"; called after a pause of this
+ * process.
+ */
 void ping_gateway_forget(struct gateway *gateway);
 
 /* Returns how many of n gateways must answer: wanted, but always more than

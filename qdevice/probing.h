@@ -8,7 +8,10 @@
 
 #include "qdevice/quorumd.h"
 
-/* received() is called after packets that may change the vote. */
+/*
+ * Initializes the probing. received() will be called whenever packets have
+ * arrived that may change the vote.
+ */
 bool probing_init(struct quorumd *quorumd,
     void (*received)(struct quorumd *quorumd), struct why *why);
 
@@ -17,8 +20,10 @@ bool probing_init(struct quorumd *quorumd,
 void probing_configure(struct quorumd *quorumd);
 void probing_close(struct quorumd *quorumd);
 
-/* Returns the host that answers ARP requests for a missing node; node 0: there
- * is none. */
+/*
+ * Returns the hardware address of another host that answers ARP requests for a
+ * missing node. The result's node is 0 if there is no such host.
+ */
 struct qdevice_foreign probing_foreign(
     const struct quorumd *quorumd, struct moment now);
 

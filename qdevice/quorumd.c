@@ -19,8 +19,10 @@
  * ms.
  */
 #define INQUIRE_MIN 20
-/* The longest time between two votes. After a reload has raised the device's
- * timeout, corosync applies the former one until the next vote. */
+/*
+ * The longest time between two votes. After a reload has raised the device's
+ * timeout, corosync applies the former timeout until the next vote.
+ */
 #define REPEAT_MAX_MS 1250
 
 static void
@@ -73,9 +75,11 @@ log_vote(const struct quorumd *quorumd, const struct vote_facts *facts,
 		    verdict->gave_up ? "; this node has given up" : "");
 }
 
-/* Returns true if half of the present view could continue alone later: this
- * device has seen the view active, has given nothing up since, and all members
- * have answered recently. */
+/*
+ * Returns true if half of the present view could continue alone later: this
+ * device has seen the view active, has not given up the vote since, and all
+ * members have answered recently.
+ */
 static bool
 knows_view(const struct quorumd *quorumd, const struct vote_facts *facts)
 {
@@ -168,10 +172,10 @@ answer_corosync(struct quorumd *quorumd, struct moment now)
 }
 
 /*
- * Sends the vote to the keeper and requests its state: regularly, and at once
- * if the vote has changed or the keeper's last answer was about another ring,
- * or while the survivor of a pair waits for the other node's limit
- * (fencing/lease_pair.h).
+ * Sends the vote to the keeper and requests its state. That is done regularly,
+ * and without the usual pause in three cases: the vote has changed, the
+ * keeper's last answer was about another ring, or the survivor of a pair waits
+ * for the other node's time limit to pass (fencing/lease_pair.h).
  */
 static void
 query_keeper(struct quorumd *quorumd, struct moment now)
@@ -227,8 +231,11 @@ note_occasion(struct quorumd *quorumd, const struct vote_facts *facts)
 			    decide_off(facts, &casting->verdict, i) };
 }
 
-/* Records, while a node is in the ring, whether its messages arrive and are
- * relayed. Only then does its silence after a failure prove anything. */
+/*
+ * Records, while a node is in the ring, whether its messages arrive and are
+ * relayed. If they never arrived, the node's silence after a failure proves
+ * nothing.
+ */
 static void
 record_working_paths(struct quorumd *quorumd, struct moment now)
 {
@@ -291,9 +298,10 @@ quorumd_on_ring(struct quorumd *quorumd, struct ring ring,
 		quorumd->members[i] = members[i];
 	facts->members = facts_set(&facts->config, members, nmembers);
 	quorumd->casting.is_logged = false;
-	/* Send the next request at once, because it is about this ring. Keep
-	 * the time of a pending request: its age shows whether the keeper
-	 * worker hangs. */
+	/*
+	 * Query the keeper about the new ring at once. If a query is pending,
+	 * keep its time, because its age shows whether the keeper worker hangs.
+	 */
 	if (!quorumd->casting.is_asking)
 		quorumd->casting.asked = MOMENT_UNSET;
 	for (unsigned i = 0; i < VOTE_NODES_MAX; i++)
@@ -304,7 +312,8 @@ quorumd_on_ring(struct quorumd *quorumd, struct ring ring,
 /*
  * Resets the state of the vote. That is necessary when the list of nodes has
  * changed, because the state refers to nodes by index, and when the keeper has
- * set its records aside, because the state refers to their views.
+ * started over with new records, because the state refers to the views of the
+ * old ones.
  */
 static void
 casting_forget(struct quorumd *quorumd)
@@ -338,9 +347,11 @@ casting_on_answer(struct quorumd *quorumd,
 	facts->answered = now;
 }
 
-#define TICK_MS    50
-#define SLEPT_MS   500  /* a longer gap between two ticks is a pause */
-#define INQUIRY_MS 3000 /* a keeper worker silent for this long hangs */
+#define TICK_MS 50
+/* A longer gap between two ticks means that this process was paused. */
+#define SLEPT_MS 500
+/* The keeper worker counts as hung if it does not answer within this time. */
+#define INQUIRY_MS 3000
 
 static void
 update_vote(struct quorumd *quorumd, struct moment now)
@@ -356,7 +367,7 @@ on_packets(struct quorumd *quorumd)
 	update_vote(quorumd, moment_now());
 }
 
-/* Corosync. */
+/* The functions below handle the device worker's events from Corosync. */
 
 static void
 lose_corosync(struct quorumd *quorumd, const char *sentence, struct moment now)
@@ -539,7 +550,7 @@ device_worker_ready(void *context)
 		    "the connection to corosync has ended", moment_now());
 }
 
-/* The keeper. */
+/* The functions below handle the worker that queries the keeper. */
 
 static void keeper_worker_ready(void *context);
 
@@ -600,8 +611,8 @@ on_tick(void *context)
 		    (int)moment_between_ms(quorumd->last_tick, now));
 		probing_forget(quorumd, now);
 		/*
-		 * Restart the workers' timeouts: this process was paused, not
-		 * they.
+		 * Restart the workers' timeouts: the workers were not silent,
+		 * this process was paused.
 		 */
 		quorumd->beat = now;
 		if (quorumd->casting.is_asking)
@@ -648,8 +659,11 @@ quorumd_end_soon(struct quorumd *quorumd)
 		quorumd->signalled = moment_now();
 }
 
-/* Stops the device. First sends this node's last state several times, so that a
- * half that waits for this node to yield can continue. */
+/*
+ * Stops the device. First sends this node's last state several times, so that
+ * the other half of the nodes can continue if it waits for this node to give up
+ * the vote.
+ */
 void
 quorumd_stop(struct quorumd *quorumd)
 {

@@ -36,7 +36,8 @@ struct probing {
 	struct device_worker_key key;
 	uint64_t counter;
 	struct gateway gateways[SETTING_GATEWAYS_MAX];
-	bool has_mac; /* mac is known, from the gateway's ARP */
+	/* mac has the gateway's hardware address, learned by ARP. */
+	bool has_mac;
 	uint8_t mac[ETHER_MAC];
 	struct moment mac_asked;
 	struct mac_watch mac_watch; /* of the other nodes */
@@ -45,7 +46,7 @@ struct probing {
 	struct moment pinged, asked, sent;
 };
 
-/* The vote. */
+/* The state of the vote, and what was last sent to corosync and the keeper. */
 struct casting {
 	struct vote_state state;
 	struct vote_verdict verdict;
@@ -54,9 +55,9 @@ struct casting {
 	uint64_t logged_view;
 	struct ring answered;
 	bool cast;                /* the vote that corosync received last */
-	struct moment polled;     /* when it received that */
-	struct qdevice_vote next; /* prepared for the keeper */
-	struct qdevice_vote vote; /* the last one sent to the keeper */
+	struct moment polled;     /* when that vote was sent to corosync */
+	struct qdevice_vote next; /* the next vote to send to the keeper */
+	struct qdevice_vote vote; /* the last vote sent to the keeper */
 	struct moment asked;
 	bool is_asking;
 	bool keeper_failed; /* the keeper's failure was logged */
@@ -81,7 +82,7 @@ struct quorumd {
 	struct casting casting;
 	struct loop_timer tick;
 	struct moment last_tick;
-	struct moment signalled; /* when it was told to end; 0: not yet */
+	struct moment signalled; /* when SIGTERM arrived; 0: not yet */
 };
 
 /* Decides about the vote again, and sends it if necessary. Returns true if the
@@ -93,7 +94,10 @@ bool quorumd_update_vote(struct quorumd *quorumd, struct moment now);
 void quorumd_on_ring(struct quorumd *quorumd, struct ring ring,
     const uint32_t *members, unsigned nmembers, struct moment now);
 
-/* The event loop must be open, and the structure zeroed. */
+/*
+ * Starts the workers and the timer. The event loop must be open, and *quorumd
+ * zeroed.
+ */
 bool quorumd_start(struct quorumd *quorumd, struct why *why);
 /* Ends the event loop once decide_exit() allows it. */
 void quorumd_end_soon(struct quorumd *quorumd);

@@ -23,7 +23,7 @@ enum setting_relay {
 struct setting {
 	unsigned ngateways;
 	struct address gateways[SETTING_GATEWAYS_MAX];
-	unsigned needed; /* how many of them must answer */
+	unsigned needed; /* how many of the gateways must answer */
 	struct gateway_rules rules;
 	char interface[CONFIG_VALUE_MAX]; /* "": the routing table decides */
 	uint16_t port;

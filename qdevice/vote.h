@@ -18,7 +18,9 @@
 #include "cpg/ring.h"
 #include "lib/moment.h"
 
-/* Only the simulator in tests/simulators/votesim is built with a smaller bound.
+/*
+ * The simulator in tests/simulators/votesim overrides this with a smaller
+ * number.
  */
 #ifndef VOTE_NODES_MAX
 #define VOTE_NODES_MAX 16
@@ -40,22 +42,35 @@ struct vote_keeper_state {
 	bool is_known; /* the keeper answered, about the present ring */
 	uint64_t view; /* the last installed view; 0: none */
 	uint32_t members;
-	unsigned nmembers; /* also counts nodes that are no longer configured */
-	bool is_complete;  /* all members are known to have installed it */
-	bool is_active;    /* the keeper has it active in the present ring */
-	/* heard: when the missing members acknowledged this node's lease for
-	 * the last time while that view was active; the earliest of these
-	 * times. sent: the latest time at which this node can have acknowledged
-	 * a lease of any missing node. */
+	/*
+	 * The number of the view's members, including those no longer in
+	 * corosync.conf.
+	 */
+	unsigned nmembers;
+	/* All members are known to have installed the view. */
+	bool is_complete;
+	/* The view is active on the keeper, in the present ring. */
+	bool is_active;
+	/*
+	 * heard: of the times at which each missing member last acknowledged
+	 * this node's lease while the view was active, the earliest. sent: the
+	 * latest time at which this node can have acknowledged a lease of any
+	 * missing node.
+	 */
 	struct moment heard, sent;
 	int64_t lease_ms;
-	bool are_fenced; /* all missing nodes were fenced after the time sent */
+	/*
+	 * All missing nodes were fenced after this node last acknowledged their
+	 * leases.
+	 */
+	bool are_fenced;
 	struct vote_rank rank;
 };
 
 /* The report of one member of the partition to the others. */
 struct vote_report {
-	bool is_there; /* a recent report about the present ring */
+	/* The member has recently sent a report about the present ring. */
+	bool is_there;
 	bool has_keeper;
 	uint64_t view;
 	uint32_t members;
@@ -63,22 +78,30 @@ struct vote_report {
 	bool is_complete;
 	bool is_continuous;
 	bool has_gateway;
-	uint32_t hears;   /* missing nodes that it considers alive */
-	uint32_t yielded; /* missing nodes known to it to have given up */
-	bool is_due;      /* its evidence has lasted for the whole wait */
+	uint32_t hears; /* missing nodes that the member considers alive */
+	/*
+	 * The missing nodes that have told the member that they give up the
+	 * vote.
+	 */
+	uint32_t yielded;
+	/*
+	 * The member has had evidence that the missing nodes do not act,
+	 * without interruption, until their leases ended.
+	 */
+	bool is_due;
 	struct vote_rank rank;
 };
 
 /*
  * An administrator's confirmation that these missing nodes are off, and were
- * off before they can have acted alone. It counts only in the situation in
- * which it was given.
+ * off before they can have acted alone. It counts only while the ring, the view
+ * and the turn are those for which it was given.
  */
 struct vote_off {
 	uint32_t nodes;
 	struct ring ring;
 	uint64_t view; /* the last installed view */
-	uint32_t turn; /* the value of vote_state.turn */
+	uint32_t turn; /* vote_state.turn at the confirmation */
 };
 
 struct vote_facts {
@@ -87,18 +110,22 @@ struct vote_facts {
 	const char *error; /* an error in the configuration; NULL: none */
 	unsigned nnodes;
 	unsigned self;
-	uint32_t ring; /* the partition */
+	uint32_t ring; /* the set of nodes in this partition */
 	struct ring ring_id;
 	struct moment ring_since; /* when this node learned of the ring */
 	int64_t decision_ms;      /* how long corosync may wait for the vote */
 	struct vote_keeper_state keeper;
 	bool has_gateway;
-	/* The gateway is required to relay messages, but did not. So a silent
-	 * node may still be alive. */
+	/*
+	 * The configuration requires the gateway to relay messages between the
+	 * nodes, but it did not. So a silent node may still be alive.
+	 */
 	bool lacks_relay;
 	uint32_t hears;
-	/* Missing nodes that have announced, while they were missing, that they
-	 * gave up this view or a later one. */
+	/*
+	 * The missing nodes that have announced, since they left the ring, that
+	 * they give up the vote in this view or a later one.
+	 */
 	uint32_t yielded;
 	struct vote_off off;
 	/* Ranks of the missing nodes, from their messages. */

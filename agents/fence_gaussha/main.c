@@ -18,13 +18,16 @@
 /* Exit codes of the FenceAgentAPI. */
 enum task_status {
 	TASK_DONE = 0,
-	TASK_FAILED = 1, /* or not proven */
+	TASK_FAILED = 1, /* also if the fencing is not proven */
 	TASK_OFF = 2,    /* only for status and monitor: the node is off */
 };
 
 static char answer_text[ANSWER_TEXT_MAX];
 
-/* The plug, or the node name that Pacemaker passes. */
+/*
+ * Returns the node to be fenced: the option plug, or else nodename, which
+ * Pacemaker passes.
+ */
 static const char *
 target_of(const struct options *options)
 {
@@ -140,7 +143,8 @@ task_monitor(struct why *why)
 }
 
 /*
- * Splits the next line into its three fields. Returns NULL after the last one.
+ * Splits the next line of the keeper's node list, "NAME,ID,STATE", into its
+ * fields. Returns the rest of the text, or NULL if no valid line is left.
  */
 static char *
 split_node_row(char *at, char **ret_name, char **ret_id, char **ret_state)
@@ -291,8 +295,8 @@ main(int argc, char **argv)
 	log_open("fence_gaussha");
 	status = run_agent(argc, argv, &why);
 	/*
-	 * Fails if the output is incomplete. This does not concern fencing,
-	 * which prints nothing here.
+	 * Fail if stdout could not be written completely. The actions off and
+	 * reboot are not affected, because they print nothing to stdout.
 	 */
 	if (fflush(stdout) != 0 || ferror(stdout) != 0) {
 		why_set(&why, "the answer could not be written: %s",

@@ -30,12 +30,15 @@ struct option_row {
 	const char *flag; /* such as "--plug"; usually "--" and the name */
 	char letter;
 	enum option_kind kind;
-	const char *choices;  /* "reboot off" */
+	const char *choices;  /* valid words, such as "reboot off" */
 	const char *fallback; /* default; NULL: none */
 	bool required;
 	const char *of; /* placeholder for the value in the usage */
 	const char *brief;
-	size_t offset; /* in struct options; a char[OPTIONS_VALUE_MAX] */
+	/*
+	 * The offset of the option's char[OPTIONS_VALUE_MAX] in struct options.
+	 */
+	size_t offset;
 };
 
 struct options {
@@ -47,7 +50,8 @@ struct options {
 	char timeout[OPTIONS_VALUE_MAX];
 	char delay[OPTIONS_VALUE_MAX];
 	char separator[OPTIONS_VALUE_MAX];
-	char verbose[OPTIONS_VALUE_MAX]; /* "" or "1", like the next two */
+	/* The flags verbose, version and help are "1" if set, and "" if not. */
+	char verbose[OPTIONS_VALUE_MAX];
 	char version[OPTIONS_VALUE_MAX];
 	char help[OPTIONS_VALUE_MAX];
 };
@@ -62,7 +66,10 @@ bool options_read(
 /* Checks choices and numbers. */
 bool options_check(const struct options *options, struct why *why);
 
-/* The option must have passed options_check(). */
+/*
+ * Returns the number of seconds in an option's value, which must have passed
+ * options_check().
+ */
 long options_seconds(const char *value);
 
 /* The meta-data and the usage are printed from options_rows. */

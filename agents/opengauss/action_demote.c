@@ -127,12 +127,17 @@ action_demote(const void *params, const struct call *call, struct why *why)
 	release_store_param(params, call->instance);
 	status = observe_open(&observer, params, call->instance, why);
 	if (status != OCF_SUCCESS) {
-		/* Pacemaker may demote after a failed start, and crm_mon shows
-		 * only the last failure. */
+		/*
+		 * Report the reason of a failed start again: Pacemaker may
+		 * demote after it, and crm_mon shows only the last failure.
+		 */
 		examination_recall_failure(call->instance, why);
 		return status;
 	}
-	/* release=true: the following stop leaves the database as it is. */
+	/*
+	 * With release=true the database is handed back to its administrator,
+	 * so leave it running, as the following stop does.
+	 */
 	if (observer.params->release) {
 		observe_close(&observer);
 		return OCF_SUCCESS;
@@ -140,19 +145,27 @@ action_demote(const void *params, const struct call *call, struct why *why)
 	patience = halt_patience(&observer);
 	if (patience == PATIENCE_FULL)
 		checkpoint_before_stop(&observer, call);
-	/* Withdraw the promotion score first: `pcs resource move` removes its
-	 * constraint as soon as the role has moved, and the former primary's
-	 * score must not attract the role back. This also withdraws an unused
-	 * grant. */
+	/*
+	 * Withdraw the promotion score first: `pcs resource move` removes its
+	 * constraint as soon as the role has moved, and with the former
+	 * primary's score Pacemaker would move the role back. This also
+	 * withdraws the keeper's permission to promote, if it is unused.
+	 */
 	keeper_stand_down(&observer, call->deadline);
-	/* Only the server itself can confirm that it is no longer a primary. */
+	/*
+	 * Query the server itself unless the keeper sees it as a primary: only
+	 * the server can confirm that it is no longer one.
+	 */
 	observe_process(&observer, &facts);
 	if (patience != PATIENCE_NONE &&
 	    (!keeper_sees(&observer, call->deadline, &facts) ||
 		facts.server.role != ROLE_PRIMARY))
 		observe_database(&observer, call->deadline, &facts);
 	if (is_demoted(&facts)) {
-		/* A running build will stop the server. */
+		/*
+		 * Tell the keeper that the standby keeps running after all,
+		 * unless a build runs, which will stop the server.
+		 */
 		if (facts.build != BUILD_RUNNING)
 			keeper_stay(&observer, call->deadline);
 	} else {

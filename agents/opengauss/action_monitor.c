@@ -29,12 +29,17 @@
 #define POLL_MS    10
 /* How long the keeper may take to notice that the server has shut down. */
 #define DEATH_REPORT_MS 2000
-/* How long the keepers may take to permit a rebuild that was just requested. */
+/*
+ * How long a monitor waits for the keepers to permit a rebuild that it has just
+ * requested.
+ */
 #define PERMITTED_MS   500
 #define KEEPER_POLL_MS 100
 /* Timeout for correcting the files that an upgrade has left behind. */
 #define TIDY_MS 1000
-/* How long a monitor waits for the end of a step of the repair. */
+/*
+ * How long a monitor waits for the repairer process to finish its present step.
+ */
 #define REPAIR_STEP_MS 1000
 
 /* Waits for the server to listen, because a demote action ends as soon as the
@@ -112,11 +117,11 @@ await_keeper(struct agent_observer *observer, const struct call *call,
 }
 
 /*
- * True until the keeper has noticed that a primary was shut down although its
- * process remains. That takes less than a second; then the keeper withdraws the
- * promotion score, as after a crash. If the monitor reported a failure before
- * that, Pacemaker would restart the database on this node before it promotes
- * another one.
+ * Returns true if a dead primary has left a process behind, and the keeper has
+ * not noticed the death yet. That takes less than a second; then the keeper
+ * withdraws the promotion score, as after a crash. If the monitor reported a
+ * failure before that, Pacemaker would restart the database on this node before
+ * it promotes another one.
  */
 static bool
 lacks_death_report(const struct agent_facts *facts)
@@ -139,7 +144,10 @@ lacks_rebuild_permission(const struct agent_facts *facts)
 		   obstacle == OBSTACLE_UNEXAMINED);
 }
 
-/* Collects more facts, except for a probe, which only checks what runs. */
+/*
+ * Collects the wanted role, the state of the disks and any other faults of the
+ * node. A probe skips this, because it only checks what runs.
+ */
 static void
 examine_node(struct agent_observer *observer, const struct call *call,
     struct agent_facts *facts)
@@ -148,7 +156,7 @@ examine_node(struct agent_observer *observer, const struct call *call,
 		return;
 	facts->wanted = zones_node_role(observer, call->deadline);
 	faults_probe_disk(observer, call->deadline, &facts->disk);
-	/* Read the logs only if their disk responds. */
+	/* Search the logs for a memory error only if the disks work. */
 	if (facts->presence == PROCESS_RUNNING &&
 	    facts->disk.fault == DISK_SOUND)
 		faults_find_memory_error(observer, facts);
@@ -186,10 +194,10 @@ remove_old_number(const void *instance, int reply_fd)
 }
 
 /*
- * Removes the old version number, which the commit of an upgrade leaves behind
- * if it is interrupted, misses a node, or was made by GaussHA 0.6.0. This runs
- * in a child, because the disk of GAUSSHOME may hang. The next monitor retries
- * after a failure.
+ * Removes the former openGauss version number from the installation's files.
+ * The commit of an upgrade leaves it behind if the commit is interrupted,
+ * misses a node, or was made by GaussHA 0.6.0. This runs in a child, because
+ * the disk of GAUSSHOME may hang. The next monitor retries after a failure.
  */
 static void
 tidy_after_upgrade(
@@ -310,8 +318,8 @@ monitor(
 }
 
 /*
- * The monitor of an instance that cannot be opened. Normally nothing runs then,
- * but a probe must detect a server that does.
+ * Monitors an instance for which observe_open() has failed. Normally no server
+ * runs then, but a probe must detect one that does.
  */
 static enum ocf_status
 monitor_remains(struct agent_observer *observer, enum ocf_status open_status,
@@ -326,9 +334,10 @@ monitor_remains(struct agent_observer *observer, enum ocf_status open_status,
 }
 
 /*
- * The monitor while a step of the repair runs. The server may stop or start and
- * the directory may be missing, so the instance is not judged. The keeper must
- * still learn that monitors run.
+ * Monitors the instance while the repairer is in the middle of a step. The
+ * server may stop or start and the directory may be missing, so its health is
+ * not judged. The instance is still registered, so that the keeper knows that
+ * monitors run.
  */
 static enum ocf_status
 monitor_during_step(const struct opengauss_params *params,

@@ -16,15 +16,23 @@
 
 /* Interval between checks of the instance and requests to the keeper. */
 #define POLL_MS 30
-/* The interval is shorter for as long as a promotion usually takes. */
+/*
+ * For the first USUAL_MS, which is how long a promotion usually takes, the
+ * interval is QUICK_POLL_MS.
+ */
 #define QUICK_POLL_MS 8
 #define USUAL_MS      1000
 /* Percentage of the time reserved for undoing a failed promotion. */
 #define BACK_SHARE 30
-/* A server that has received the request begins its promotion within this
- * time. */
+/*
+ * A server that has been asked to promote itself begins to do so within this
+ * time.
+ */
 #define SETTLED_MS 200
-/* REQUEST_GRANT_OVER may be sent until this long after the deadline. */
+/*
+ * The agent may still tell the keeper that the promotion is over until this
+ * long after the action's deadline.
+ */
 #define OVER_MS 1000
 /* How long a promotion waits for the lock of postgresql.conf. */
 #define CONF_MS 500
@@ -36,9 +44,14 @@ struct promotion {
 	struct moment until;      /* the attempt is given up at this time */
 	struct moment replied_at;
 	struct failover failover;
-	bool asked;      /* a grant was requested from the keeper */
-	bool begun;      /* the failover has begun for this grant */
-	bool is_primary; /* it was a primary before the grant */
+	bool asked; /* a grant was requested from the keeper */
+	/* The server's failover has begun, with the keeper's permission. */
+	bool begun;
+	/*
+	 * The server was already a primary before the keeper granted the
+	 * promotion.
+	 */
+	bool is_primary;
 };
 
 enum promote_step { STEP_AGAIN, STEP_DONE, STEP_BACK };
@@ -80,8 +93,9 @@ check_progress(struct promotion *promotion, struct why *why)
 		return STEP_BACK;
 	}
 	/*
-	 * The keeper's answer stays ANSWER_GRANTED until it has seen the server
-	 * as a primary.
+	 * Do not query the server before the failover has begun, while it is
+	 * known to be under way, or once the keeper has seen the server as a
+	 * primary, which ends ANSWER_GRANTED.
 	 */
 	if (!promotion->begun || is_new ||
 	    promotion->answer.kind != ANSWER_GRANTED)
@@ -92,9 +106,11 @@ check_progress(struct promotion *promotion, struct why *why)
 	return STEP_BACK;
 }
 
-/* Ends a read-only state that the standby has copied from a primary that was
- * waiting for a switchover. The keeper would end it, too, but only after the
- * first clients have arrived. */
+/*
+ * Makes the database writable if the standby has copied the read-only setting
+ * from a primary that was waiting for a switchover. The keeper would reset that
+ * setting too, but only after the first clients have arrived.
+ */
 static void
 resume_writes(const struct instance *instance)
 {
@@ -152,8 +168,11 @@ handle_answer(struct promotion *promotion, struct why *why)
 	return STEP_BACK;
 }
 
-/* Requests a grant, or the state of the requested one. Fails if the keeper is
- * gone, because a restarted keeper does not know the grant. */
+/*
+ * Asks the keeper for permission to promote (a grant), or for the state of the
+ * grant that was already requested. Fails if the keeper is gone, because a
+ * restarted keeper does not know the grant.
+ */
 static enum promote_step
 request_grant(struct promotion *promotion, struct why *why)
 {
@@ -236,8 +255,8 @@ promote(struct promotion *promotion, struct why *why)
 }
 
 /*
- * Restarts the server as a standby, because it was promoted with a grant that
- * has ended.
+ * Restarts the server as a standby, because the keeper's permission for its
+ * promotion has ended.
  */
 static void
 demote(struct promotion *promotion, const struct call *call)
@@ -330,7 +349,10 @@ prepare_promotion(
 	return promotion->facts.is_registered;
 }
 
-/* For release=true: a primary remains one, and a standby is not promoted. */
+/*
+ * Handles a promote action with release=true: succeeds if the server is already
+ * a primary, and never promotes a standby.
+ */
 static bool
 promote_released(
     struct promotion *promotion, const struct call *call, struct why *why)

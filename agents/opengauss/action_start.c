@@ -56,8 +56,9 @@ recall_launch(const struct agent_observer *observer, struct agent_facts *facts)
 }
 
 /*
- * Leaves the start to the repairer. Does not wait for the rebuild, which may
- * take hours, or for a primary to copy from.
+ * Leaves the server's start to the repairer, which rebuilds the data first.
+ * Does not wait for the rebuild, which may take hours, or for a primary to copy
+ * from.
  */
 static enum ocf_status
 start_by_rebuild(struct agent_observer *observer, struct agent_facts *facts,
@@ -136,8 +137,9 @@ start_instance(struct agent_observer *observer, struct moment deadline,
 {
 	enum role wanted = zones_start_role(observer, deadline);
 	/*
-	 * Decide this first: the next observation discards the keeper's reply,
-	 * which may contain an order to rebuild.
+	 * Decide about a rebuild first, because observe_database() discards the
+	 * keeper's reply, which may contain an administrator's order to
+	 * rebuild.
 	 */
 	bool rebuilds = decide_start_rebuilds(facts);
 
@@ -241,8 +243,10 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 	/* Register the instance before the start, so that the keeper sets a
 	 * score that prevents a premature promotion. */
 	observe_process(&observer, &facts);
-	/* A change of the parameter release alone may make Pacemaker restart
-	 * the resource: leave the database running. */
+	/*
+	 * With release=true, leave a running database as it is: Pacemaker may
+	 * restart the resource only because that parameter has changed.
+	 */
 	if (observer.params->release && facts.presence == PROCESS_RUNNING) {
 		observe_close(&observer);
 		return OCF_SUCCESS;

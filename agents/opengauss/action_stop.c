@@ -80,8 +80,9 @@ action_stop(const void *params, const struct call *call, struct why *why)
 	if (!stop_instance(&observer, call->deadline, why))
 		return OCF_ERR_GENERIC;
 	/*
-	 * Record the last start (lone_run.h). If a demote action has started
-	 * the server, no monitor may have done so yet.
+	 * Record the server's last start, so that it is not later mistaken for
+	 * a start by hand (lone_run.h). If a demote action has started the
+	 * server, no monitor may have recorded that yet.
 	 */
 	if (reset_saved_state(
 		call->instance, was_dead || is_dying(&observer)) &&

@@ -9,8 +9,10 @@
 #include "keeper/api/params.h"
 #include "lib/log.h"
 
-/* Sends the new values to the keeper. They are not written to the files of
- * the database. */
+/*
+ * Sends the resource's changed parameters to the keeper. They are not written
+ * to the files of the database.
+ */
 static enum ocf_status
 action_reload_agent(
     const void *params, const struct call *call, struct why *why)

@@ -16,8 +16,10 @@
 enum ocf_status action_start(
     const void *params, const struct call *call, struct why *why);
 
-/* Afterwards no process of the instance runs, including any gs_ctl of this
- * agent. */
+/*
+ * Stops the instance. Afterwards none of its processes runs, nor any gs_ctl of
+ * this agent.
+ */
 enum ocf_status action_stop(
     const void *params, const struct call *call, struct why *why);
 

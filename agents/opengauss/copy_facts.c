@@ -24,14 +24,16 @@
 #include "gauss/settings/replconninfo.h"
 #include "lib/text.h"
 
-/* How long the source may take to examine its files: before a copy, and after
- * one has failed. */
+/*
+ * How long to wait for the source node of a build to examine its files:
+ * EXAMINED_MS before the copy, and EXPLAINED_MS after it has failed.
+ */
 #define EXAMINED_MS  10000
 #define EXPLAINED_MS 2000
 #define POLL_MS      40
 /*
- * Timeout of the query for the source's size; its server adds up the sizes of
- * all its files.
+ * Timeout of the query for the size of the source's databases. It is long
+ * because the server adds up the sizes of all its files.
  */
 #define SIZE_MS         40000
 #define SQLSTATE_DENIED "42501"
@@ -39,19 +41,18 @@
 #define BYTES_MB        (UINT64_C(1024) * 1024)
 
 /*
- * Login timeouts of the two rounds: a node that is off must not use up the
- * time, and a slow one gets longer in the second round.
+ * The possible source nodes are tried twice, with these login timeouts: the
+ * short one keeps a node that is off from using up the time, and the long one
+ * is for a slow node.
  */
 static const int64_t login_ms[] = { 1000, 5000 };
 
-/*
- * The source's files.
- */
+/* The functions below ask the keepers about the source node's files. */
 
 /*
- * Waits until the source's keeper has examined its files. Returns false if the
- * source does not support that. Leaves ret_source->files zero unless a new
- * result has arrived in time.
+ * Waits until the keeper of the build's source node has examined that node's
+ * files. Returns false if that keeper cannot do so. Leaves ret_source->files
+ * zero unless a new result has arrived in time.
  */
 static bool
 await_examination(const struct agent_observer *observer, bool is_last,
@@ -94,9 +95,7 @@ copy_facts_explain_failure(
 		why_set(ret_why, "gs_ctl build has ended without a message");
 }
 
-/*
- * The source's server.
- */
+/* The functions below query the source node's server by SQL. */
 
 struct size_question {
 	struct peer_address peer;
@@ -248,9 +247,7 @@ copy_facts_query_source(const struct agent_observer *observer,
 		copy->needed_mb = answer.mb;
 }
 
-/*
- * This node's disks.
- */
+/* The functions below check the space and the mounts on this node. */
 
 static unsigned
 free_mb(const struct statvfs *fs)

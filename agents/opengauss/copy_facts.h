@@ -11,8 +11,11 @@ struct agent_facts;
 struct agent_observer;
 struct why;
 
-/* Fills in copy and tablespaces of facts->inspection, whose is_empty must be
- * set. Waits until the source has examined its files. */
+/*
+ * Fills in facts->inspection.copy and facts->inspection.tablespaces. The caller
+ * must have set facts->inspection.is_empty. Waits until the node to be copied
+ * has examined its files.
+ */
 void copy_facts_observe(const struct agent_observer *observer,
     struct moment deadline, struct agent_facts *facts);
 
@@ -24,8 +27,10 @@ void copy_facts_observe(const struct agent_observer *observer,
 void copy_facts_query_source(const struct agent_observer *observer,
     struct moment deadline, struct agent_facts *facts);
 
-/* Sets *ret_why to the source's error if it has logged one, and otherwise to
- * the last message of gs_ctl. */
+/*
+ * Sets *ret_why to the reason for a failed build: the error that the copied
+ * node has logged, if any, and otherwise the last message of gs_ctl.
+ */
 void copy_facts_explain_failure(
     const struct agent_observer *observer, struct why *ret_why);
 

@@ -4,8 +4,8 @@
 #include <string.h>
 
 /*
- * Space for the WAL of a new copy: the minimum, and the amount required if the
- * old data is kept as well.
+ * Space for the WAL of a new copy: WAL_LEAST_MB at least, and WAL_SPACE_MB if
+ * the old data is kept as well.
  */
 #define WAL_LEAST_MB 48
 #define WAL_SPACE_MB 512
@@ -54,8 +54,9 @@ decide_copy(const struct copy_facts *facts, struct copy_intent intent)
 	if (!fits_into(facts, (uint64_t)facts->free_mb + facts->own_mb))
 		return COPY_NO_ROOM;
 	/*
-	 * Require an order the second time, or recurring damage would fill the
-	 * disk with kept copies.
+	 * If damaged data has been kept before, rebuild only on an
+	 * administrator's order. Otherwise recurring damage would fill the disk
+	 * with kept copies.
 	 */
 	if (intent.keeps_damaged_data && facts->damaged_copy[0] != '\0' &&
 	    !intent.is_ordered)

@@ -18,20 +18,34 @@
 
 /* The facts that copy_facts_observe() collects. */
 struct copy_facts {
-	/* source.files is zero unless it has been examined just now. */
+	/*
+	 * The node to be copied. source.files is zero unless that node has just
+	 * examined its files.
+	 */
 	struct copy_source source;
 	/*
 	 * The source has GaussHA 0.7.0 or earlier, or is in the other region.
 	 * Its server's reply to copy_facts_query_source() must then suffice.
 	 */
 	bool cannot_examine_source;
-	unsigned needed_mb;    /* without WAL; 0: unknown */
-	struct why size_error; /* why it is unknown, or "" */
+	/* The size of the copy, without WAL; 0: unknown. */
+	unsigned needed_mb;
+	struct why size_error; /* why needed_mb is unknown, or "" */
 	unsigned free_mb;
-	unsigned own_mb; /* of the present data; 0 if free_mb suffices */
-	/* Why the WAL or a tablespace has no place on this node, or "". */
+	/*
+	 * The size of this node's present data; 0 if the copy fits into
+	 * free_mb.
+	 */
+	unsigned own_mb;
+	/*
+	 * Why the directory for the WAL or for a tablespace cannot be used on
+	 * this node, such as a missing mount; "" if all can.
+	 */
 	struct why missing_place;
-	/* The name of a kept copy with damaged data, or "". */
+	/*
+	 * The name of a directory in which an earlier rebuild has kept damaged
+	 * data, or "".
+	 */
 	char damaged_copy[256];
 };
 
@@ -48,7 +62,7 @@ enum copy_verdict {
 	COPY_SOURCE_UNEXAMINED,
 	COPY_SOURCE_IN_DOUBT,
 	COPY_SIZE_UNKNOWN,
-	/* These need an administrator. */
+	/* These obstacles remain until an administrator acts. */
 	COPY_SOURCE_INCOMPLETE,
 	COPY_SOURCE_UNREADABLE,
 	COPY_SOURCE_DAMAGED,
@@ -62,10 +76,16 @@ enum copy_verdict decide_copy(
 
 bool decide_copy_needs_administrator(enum copy_verdict verdict);
 
-/* Returns true if the copy fits without the room of the present data. */
+/*
+ * Returns true if the copy fits into the free space without deleting the
+ * present data.
+ */
 bool decide_copy_fits_free_room(const struct copy_facts *facts);
 
-/* Returns true if it fits beside the present data, with a margin for growth. */
+/*
+ * Returns true if the copy fits while the present data is kept, with a margin
+ * for growth.
+ */
 bool decide_copy_fits_beside(const struct copy_facts *facts);
 
 /* Sets *ret_why to the obstacle and its remedy. */

@@ -33,9 +33,13 @@ is_being_built(const struct agent_facts *facts)
 		       facts->presence == PROCESS_DYING));
 }
 
-/* A rebuild that runs counts as healthy, because gaussha status shows it.
- * Pacemaker would clear a degraded result at the next change of parameters, and
- * might then restart the address (keeper/features/cib/agent_reload.h). */
+/*
+ * Returns the monitor's result for a standby that needs a rebuild. While the
+ * copy runs, the result is "healthy", because gaussha status shows the rebuild
+ * anyway. Pacemaker would clear a degraded result at the next change of
+ * parameters, and might then restart the virtual IP
+ * (keeper/features/cib/agent_reload.h).
+ */
 static struct health
 judge_rebuild(const struct agent_facts *facts, struct why *why)
 {
@@ -67,8 +71,10 @@ decide_monitor_awaits_keeper(const struct agent_facts *facts)
 	       !facts->around.death_is_reported;
 }
 
-/* Returns the beginning of the reason; the caller appends the number of
- * attempts. */
+/*
+ * Returns how the server fails to answer, as words that follow "the database"
+ * in the exit reason.
+ */
 static const char *
 silence_text(const struct agent_facts *facts)
 {
@@ -220,9 +226,9 @@ judge_running(const struct agent_facts *facts, unsigned tries, struct why *why)
 }
 
 /*
- * The database works, but its disk has an error, no keeper runs, commits wait,
- * the socket's file is missing, or the next start would fail: report it as
- * degraded, not as failed.
+ * Turns a healthy result into "degraded", never into a failure, if the database
+ * works but its disk has an error, no keeper runs, commits wait, the socket's
+ * file is missing, or the next start would fail.
  */
 static struct health
 judge_surroundings(

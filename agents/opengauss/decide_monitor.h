@@ -37,7 +37,7 @@ bool decide_monitor_has_wrong_role(const struct agent_facts *facts);
  * Returns true if the standby that decide_monitor_has_wrong_role() has found
  * must be restarted now. This is not reported as a failure: Pacemaker clears a
  * failure at the next change of parameters, and then recomputes the cluster at
- * the very moment when it takes the primary for a standby
+ * a moment when it wrongly regards the primary as a standby
  * (keeper/features/cib/agent_reload.h). The restart waits for the second
  * monitor that finds the standby in the wrong role: the first is part of the
  * transition that changed the parameters, and a failover would have to wait for
@@ -54,11 +54,11 @@ bool decide_monitor_awaits_keeper(const struct agent_facts *facts);
 bool decide_monitor_must_be_restarted(const struct agent_facts *facts);
 
 /*
- * Makes Pacemaker show a changed reason. It keeps the reason of the first of
- * several equal results. So if the reason for being degraded has changed, the
- * instance is reported as healthy once, and as degraded again by the next
- * monitor. last_hash is this function's previous return value, a hash of the
- * reason. Changed numbers do not count as another reason.
+ * Makes Pacemaker show a changed exit reason. Of several equal monitor results,
+ * Pacemaker keeps the reason of the first. So if the reason for being degraded
+ * has changed, the instance is reported as healthy once, and as degraded again
+ * by the next monitor. Returns a hash of the reason, which the next call gets
+ * as last_hash. Reasons that differ only in their digits count as equal.
  */
 unsigned decide_monitor_refresh_reason(
     unsigned last_hash, struct health *health, struct why *why);
@@ -68,12 +68,17 @@ unsigned decide_monitor_refresh_reason(
 struct health decide_monitor(const struct agent_facts *facts, bool probe,
     unsigned tries, struct why *ret_why);
 
-/* Describes the disks and the server's silence for the keeper, which decides
- * whether a primary is stopped for them. */
+/*
+ * Tells in *ret_result whether the disks work and whether the server replies.
+ * From that the keeper decides whether to stop a primary.
+ */
 void decide_monitor_result(const struct agent_facts *facts, unsigned tries,
     uint16_t interval_s, struct request_monitor *ret_result);
 
-/* Makes the note for the keeper from the reason of decide_monitor(). */
+/*
+ * Fills in the monitor's note for the keeper: the progress of a rebuild and, if
+ * the server is not in service, the reason from decide_monitor().
+ */
 void decide_monitor_note(const struct agent_facts *facts,
     const struct why *reason, struct monitor_note *ret_note);
 

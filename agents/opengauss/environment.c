@@ -143,8 +143,10 @@ describe_owner(const struct instance *instance, struct login_user *ret_user)
 	}
 }
 
-/* If root may not raise the hard limit, for example in a container, uses the
- * present one. */
+/*
+ * Sets a resource limit. If root may not raise the hard limit, for example in a
+ * container, the present hard limit is kept.
+ */
 static void
 set_limit(int resource, rlim_t soft, rlim_t hard)
 {
@@ -194,8 +196,10 @@ adopt_limit(
 		    hard->rank > 0 ? hard->number : now.rlim_max);
 }
 
-/* Sets the soft limit to the hard limit, because the server does not raise it
- * itself. */
+/*
+ * Raises the limit of open files. The soft limit is set to the hard limit,
+ * because the server does not raise it itself.
+ */
 static void
 raise_files(const struct login_limits *limits)
 {

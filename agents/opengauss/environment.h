@@ -18,7 +18,10 @@ struct agent_observer;
  */
 void environment_find(struct agent_observer *observer);
 
-/* Stores the environment of the running server, for when no file has it. */
+/*
+ * Stores the environment of the running server. A later start uses it if
+ * neither envfile nor ~/.bashrc provides one.
+ */
 void environment_remember(const struct agent_observer *observer, pid_t server);
 
 /*
@@ -29,13 +32,12 @@ void environment_remember(const struct agent_observer *observer, pid_t server);
  */
 
 /*
- * Changes the limits of this process; its children inherit them. They become
- * those of a login of the database's owner by limits.conf: open files,
- * processes and locked memory if that is more than at present, stack and core
- * size in any case. At least 1000000 open files are allowed, as openGauss's
- * installation guide requires, or the kernel's maximum. The protection from the
- * OOM killer is removed, because it is meant for the cluster's own small
- * processes.
+ * Changes the limits of this process; its children inherit them. The new limits
+ * are those that limits.conf gives a login of the database's owner. Open files,
+ * processes and locked memory are only raised; stack and core size may also be
+ * lowered. At least 1000000 open files are allowed, as openGauss's installation
+ * guide requires, or the kernel's maximum. The protection from the OOM killer
+ * is removed, because it is meant for the cluster's own small processes.
  */
 void environment_set_limits(const struct instance *instance);
 

@@ -18,8 +18,9 @@
 #define TRIAL_MS 5000
 #define SHARE    25 /* percentage of the time left */
 /*
- * A failed trial of the settings (conf_trial_run()) is repeated after this
- * time, because its cause may be outside of the files.
+ * A failed check of the server's settings (conf_trial_run()) is repeated after
+ * this time even if the files are unchanged, because the cause may lie
+ * elsewhere.
  */
 #define REPEAT_S 30
 
@@ -50,8 +51,9 @@ stamp_for(const struct defect *trial, const struct requirements *found)
 }
 
 /*
- * Checks whether the server would accept its settings. Such a trial costs as
- * much as many monitors, so it runs only after a change of the files.
+ * Checks whether the server would accept its settings. This check costs as much
+ * as many monitors, so it runs only if the files have changed, or REPEAT_S
+ * after a failure.
  */
 static void
 update_trial(struct agent_observer *observer, const struct requirements *found,
@@ -86,7 +88,9 @@ examine_files(struct agent_observer *observer, const struct agent_facts *facts,
 		share_of_time(deadline, FILES_MS), ret_found))
 		return false;
 	/*
-	 * Skip the trial, because the programs may be missing or unsafe to run.
+	 * If the next start is already known to fail, do not check the
+	 * settings: that runs openGauss's programs, which may be missing or
+	 * unsafe to run.
 	 */
 	if (facts->start_defect.text[0] != '\0')
 		return true;

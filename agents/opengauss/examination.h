@@ -23,12 +23,17 @@ struct why;
 void examination_run(struct agent_observer *observer, struct moment deadline,
     struct agent_facts *facts);
 
-/* Returns false and sets *why if a volume forbids the start: volumes.h. */
+/*
+ * Returns false and sets *why if the server must not start because one of its
+ * directories is unusable, for example not mounted (volumes.h).
+ */
 bool examination_allows_start(const struct agent_observer *observer,
     struct moment deadline, struct why *why);
 
-/* Searches the files for the reason why the server did not start. Returns false
- * if they have none. */
+/*
+ * Checks the instance's settings and files for a reason why the server did not
+ * start. Returns false if it finds none.
+ */
 bool examination_explain_failure(const struct agent_observer *observer,
     struct moment deadline, struct start_failure *ret_failure);
 
@@ -44,7 +49,10 @@ void examination_read_crash(const struct agent_observer *observer,
 void examination_find_damage(
     const struct agent_observer *observer, struct agent_facts *facts);
 
-/* Stores why a start has failed; "" when the next one begins. */
+/*
+ * Stores why a start has failed. The next start clears the reason by passing
+ * "".
+ */
 void examination_note_failure(const char *resource, const char *reason);
 
 /* If the last start has failed, replaces *why by the stored reason. */

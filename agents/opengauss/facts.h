@@ -25,36 +25,53 @@
 
 /* Data that one action leaves for the next on the same node (saved_state.h). */
 struct memory {
-	unsigned slow;       /* consecutive monitors without a reply in time */
+	/* Monitors in a row to which the server did not reply in time. */
+	unsigned slow;
 	enum role last_role; /* last role that the server reported */
 	enum repair_step repair;
 	/*
-	 * When that step began, or when its copy last made progress, in seconds
-	 * since boot.
+	 * When the present repair step began, or when its copy last made
+	 * progress, in seconds since boot.
 	 */
 	unsigned repair_s;
-	unsigned copied_kb; /* agent_facts.copy.kb at that time */
-	unsigned crashed_s; /* when a stop found a starting server dead, or 0 */
+	unsigned copied_kb; /* agent_facts.copy.kb at repair_s */
+	/*
+	 * When a stop action found that the server had died during its start,
+	 * in seconds since boot; 0: it did not.
+	 */
+	unsigned crashed_s;
 	/* The repair began because the data is damaged. */
 	bool is_damaged;
-	bool is_ordered;            /* a rebuild that was ordered has begun */
-	char repair_error[WHY_MAX]; /* why the last check refused, or "" */
-	char copy_error[320];       /* why the last copy has failed, or "" */
+	/* A rebuild that an administrator ordered has begun. */
+	bool is_ordered;
+	/* Why the last check did not permit the rebuild, or "". */
+	char repair_error[WHY_MAX];
+	char copy_error[320]; /* why the last copy has failed, or "" */
 	/* the instance is down because this agent rebuilds it */
 	bool rebuilding;
-	/* The repairer starts the server when the dead one has exited. */
+	/*
+	 * The start is postponed: the repairer starts the server once the
+	 * process of the dead server has exited.
+	 */
 	bool start_deferred;
-	unsigned builds; /* builds since it last streamed */
+	/* Builds since the standby last streamed. */
+	unsigned builds;
 	/* The term of the primary from which the last build copied. */
 	unsigned built_term;
-	unsigned built_leader; /* agent_facts.leader_id at that time */
+	/* agent_facts.leader_id when the last build began. */
+	unsigned built_leader;
 	unsigned built_s; /* end of the last build, in seconds since boot */
-	/* Why the rebuild waits for an administrator: an enum content, or 0 if
-	 * it does not wait. */
+	/*
+	 * If the rebuild waits for an administrator, the verdict on the data
+	 * that makes it wait (enum content); otherwise 0.
+	 */
 	unsigned held;
-	unsigned built_data; /* data_origin.data_id of the data in repair */
-	/* The agent set the score to -INFINITY because no keeper replied. The
-	 * keeper does not know that. */
+	/* data_origin.data_id of the data that is being repaired. */
+	unsigned built_data;
+	/*
+	 * The agent has set the promotion score to -INFINITY because no keeper
+	 * replied, and the keeper does not know that yet.
+	 */
 	bool score_withdrawn;
 	bool keeper_late; /* the last request to the keeper timed out */
 	/* Consecutive monitors that found a full disk or an unfinished write.
@@ -92,9 +109,15 @@ struct disk_facts {
 	enum disk_fault fault;
 	int error;
 	unsigned free_mb;
-	unsigned temporary_mb; /* DISK_FULL: held by running queries */
-	/* The hanging write began just now, so all earlier ones have
-	 * finished. */
+	/*
+	 * With DISK_FULL: the space that temporary files of running queries
+	 * take.
+	 */
+	unsigned temporary_mb;
+	/*
+	 * With DISK_HANGS: the write that hangs is this check's own, so those
+	 * of all earlier checks have finished.
+	 */
 	bool is_new;
 	char mount[160]; /* mount point of that file system */
 	/*
@@ -104,12 +127,18 @@ struct disk_facts {
 	struct why warning;
 };
 
-/* Facts that cost too much for every observation. They are zero outside of
- * REPAIR_CHECKING. */
+/*
+ * The facts for a rebuild that are too expensive to collect at every
+ * observation. They are zero unless the repair is in the step REPAIR_CHECKING.
+ */
 struct repair_inspection {
 	bool is_done;
-	bool is_empty;  /* no build has copied data into the directory yet */
-	bool has_guest; /* see no_data_has_guest() */
+	bool is_empty; /* no build has copied data into the directory yet */
+	/*
+	 * Data that this cluster did not put there has appeared in the
+	 * directory: see no_data_has_guest().
+	 */
+	bool has_guest;
 	/*
 	 * The inspection is valid only for this term of the primary and this
 	 * task from the keeper.
@@ -117,10 +146,15 @@ struct repair_inspection {
 	uint64_t term;
 	uint8_t task;
 	struct copy_facts copy;
-	char tablespaces[PATH_MAX]; /* the primary's, separated by tabs */
-	bool is_immovable;          /* REPAIR_DO_KEEP has failed */
-	bool has_failed; /* REPAIR_DO_COPY has failed, or the node is fenced */
-	/* The reason for either failure, or for the end of a copy. */
+	/* The locations of the primary's tablespaces, separated by tabs. */
+	char tablespaces[PATH_MAX];
+	/* The old data could not be renamed (REPAIR_DO_KEEP). */
+	bool is_immovable;
+	/* The copy could not begin (REPAIR_DO_COPY), or the node is fenced. */
+	bool has_failed;
+	/*
+	 * The reason for is_immovable or has_failed, or why a copy was ended.
+	 */
 	struct why error;
 };
 
@@ -140,26 +174,32 @@ struct agent_facts {
 	enum build_progress build;
 	struct {
 		bool is_own; /* a build runs that this agent has begun */
-		pid_t pid;   /* of its gs_ctl */
-		/* It waits for the disk, or its progress cannot be measured. */
+		pid_t pid;   /* of the build's gs_ctl */
+		/*
+		 * The build waits for the disk, or its progress cannot be
+		 * measured.
+		 */
 		bool is_busy;
 		unsigned kb; /* read and written so far */
 	} copy;
 
 	/* State of the database. */
 	bool answers;
-	enum role wanted; /* the role in which it is started, or ROLE_UNKNOWN */
-	enum session_failure failure; /* if it does not reply */
+	/* The role that the standby should have, or ROLE_UNKNOWN. */
+	enum role wanted;
+	enum session_failure failure; /* why the server did not reply */
 	char refusal[256];            /* message of the server or of libpq */
-	struct server_state server;   /* if it replies */
+	struct server_state server;   /* valid if the server has replied */
 
-	struct disk_facts disk; /* if it was checked */
+	struct disk_facts disk; /* valid after faults_probe_disk() */
 	/* Message of the kernel or of a crash report about an uncorrected
 	 * memory error, or "". */
 	char memory_error[160];
-	/* A fault of the node, or "". is_sick: another node should take over,
-	 * because a restart would not help. Set by decide_sick(), or after a
-	 * failed start. */
+	/*
+	 * fault describes a fault of the node, or is "". is_sick says that
+	 * another node should take over, because a restart would not help. Both
+	 * are set by decide_sick(), or after a failed start.
+	 */
 	struct why fault;
 	bool is_sick;
 
@@ -172,11 +212,14 @@ struct agent_facts {
 	struct why start_defect;
 	/*
 	 * start_defect does not prevent a rebuild, because a running standby
-	 * that needs one is useless anyway.
+	 * that needs a rebuild is useless anyway.
 	 */
 	bool defect_allows_build;
 
-	/* For the keeper; zero unless a recurring monitor has filled it in. */
+	/*
+	 * The monitor's result, which is sent to the keeper; zero unless a
+	 * recurring monitor has filled it in.
+	 */
 	struct request_monitor monitor;
 
 	/* The reply of this node's keeper, in actions that register the
@@ -185,10 +228,15 @@ struct agent_facts {
 	struct why
 	    keeper_problem; /* a problem that the keeper reports, or "" */
 	struct answer_surroundings around; /* valid if is_registered */
-	/* The keeper does not want a silent primary stopped (decide_stop.h). */
+	/*
+	 * The keeper has decided that a primary which does not reply must not
+	 * be stopped (decide_stop.h).
+	 */
 	bool keeps_primary;
-	/* Identifies the region's leader if that is the source of a copy;
-	 * otherwise 0. */
+	/*
+	 * If a build would copy from the region's leader, the node that streams
+	 * from the other region, a hash that identifies that node; otherwise 0.
+	 */
 	unsigned leader_id;
 
 	struct memory memory;

@@ -36,7 +36,7 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-#define BLOCK_BYTES 512 /* of st_blocks, on any file system */
+#define BLOCK_BYTES 512 /* the unit of st_blocks, on any file system */
 #define BYTES_MB    (UINT64_C(1024) * 1024)
 
 /*
@@ -70,7 +70,10 @@ sum_file_sizes(const char *pattern, dev_t device)
 	return bytes;
 }
 
-/* The patterns are relative, because datadir may contain a "*". */
+/*
+ * The glob patterns are relative to datadir, because its path may contain a
+ * "*".
+ */
 unsigned
 faults_temporary_mb(const char *datadir, dev_t device)
 {
@@ -87,14 +90,18 @@ faults_temporary_mb(const char *datadir, dev_t device)
  * next WAL file, which has 16 MB. */
 #define LEAST_MB 16
 #define HANGS_MS 2000
-/* How long to wait for a simultaneous check, for example by an
- * administrator. */
+/*
+ * How long to wait for a disk check that another run of the agent, such as one
+ * by an administrator, has begun.
+ */
 #define OTHERS_MS   300
 #define SHARE       20 /* percentage of the time left */
 #define DEVICES_MAX 64
 
-/* A report from the child: one before it accesses a directory, and a last one
- * with the result. */
+/*
+ * A report from the child process that checks the disks. It sends one before it
+ * accesses a directory, and a last one with the result.
+ */
 struct probe_report {
 	char path[1024]; /* short enough for an atomic write to a pipe */
 	bool is_over;
@@ -114,7 +121,8 @@ struct probe {
 	const char *datadir;
 	int out;
 	unsigned ndevices;
-	dev_t devices[DEVICES_MAX]; /* to which a page was written */
+	/* The file systems to which a page has been written. */
+	dev_t devices[DEVICES_MAX];
 };
 
 static void
@@ -242,9 +250,10 @@ try_volume(const struct volume *volume, void *probe)
 }
 
 /*
- * Checks the disk of audit files or logs, unless it has data too. A hang stops
- * the server. So does a lack of space for audits, whereas log lines are
- * dropped. server_directories_are_usable() reports all other errors.
+ * Checks the disk of the audit files or logs, unless it also has data and was
+ * checked already. Only two faults count here, because they stop the server: a
+ * hang, and a lack of space for audit files (log lines are just dropped).
+ * server_directories_are_usable() reports all other errors.
  */
 static void
 try_output(struct probe *probe, const char *value, bool needs_space,
@@ -299,7 +308,10 @@ try_outputs(struct probe *probe, const struct instance *instance,
 		    probe, logs[0] != '\0' ? logs : "pg_log", false, result);
 }
 
-/* Runs as the owner, because root may also write into the reserved space. */
+/*
+ * Checks the disks as the database's owner, because root could still write into
+ * a full disk's reserved space.
+ */
 static bool
 probe_in_child(const void *context, int out)
 {
@@ -530,7 +542,10 @@ faults_find_memory_error(
 		    instance, home, since_s, message, size);
 }
 
-/* Free space with which a disk is not full: four files of WAL. */
+/*
+ * A disk that is full of temporary files is not a fault if deleting them would
+ * leave this much free space: four WAL files.
+ */
 #define ENOUGH_FREE_MB 64
 
 /* Returns true if the host has a memory error. A restart does not help: more
@@ -573,11 +588,14 @@ decide_sick_times(const struct agent_facts *facts, unsigned before)
 	return disk->is_new ? 1 : before + 1;
 }
 
-/* Returns true if another node must be used because this disk is full. A
- * running primary is replaced only after several monitors. A standby counts
- * immediately, because it must not be promoted, and so does a dead primary,
- * which would die again without room for WAL. But if only temporary files fill
- * the disk, a server that is down can start, because it deletes them. */
+/*
+ * Returns true if another node must be used because this disk is full. A
+ * running primary is replaced only after several monitors. For a standby the
+ * result is true at once, because it must not be promoted; likewise for a dead
+ * primary, which would die again without room for WAL. But if only temporary
+ * files fill the disk, a server that is down can start, because it deletes
+ * them.
+ */
 static bool
 is_too_full(const struct agent_facts *facts, unsigned times, unsigned tries,
     struct why *ret_why)
@@ -630,7 +648,7 @@ decide_sick(
 }
 
 #define MEMINFO_MAX 16384
-#define RECORD_MAX  8192 /* the kernel's maximum */
+#define RECORD_MAX  8192 /* the longest record of the kernel's log */
 
 /* The kernel's si_code values of a SIGBUS for failed memory. */
 static const char *
@@ -649,8 +667,10 @@ failure_name(int code)
 bool
 faults_memory_error_ended(const char *report, char *ret_message, size_t size)
 {
-	/* Use the first such line only: later lines may contain clients'
-	 * texts. */
+	/*
+	 * Use only the first si_signo line: later lines may contain texts from
+	 * clients.
+	 */
 	const char *line = strstr(report, "\nsi_signo = "), *name;
 	char signal_name[16], address[32] = "an unknown address";
 	int code;

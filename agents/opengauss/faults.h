@@ -28,8 +28,8 @@ unsigned faults_temporary_mb(const char *datadir, dev_t device);
  * Checks that the instance's file systems are writable. Writes and syncs a page
  * as the owner, in an unnamed file on each file system that has data
  * (gauss/files/volumes.h), audit files or logs. A child process does this,
- * because a disk may hang forever. It gets a share of the time until the
- * deadline; after that it is left alone, and no second check is started while
+ * because a disk may hang forever. The child gets a share of the time until the
+ * deadline; after that it is left running, and no second check is started while
  * it runs.
  */
 void faults_probe_disk(const struct agent_observer *observer,
@@ -91,9 +91,9 @@ bool faults_memory_error_in_record(
     const char *record, unsigned since_s, char *ret_message, size_t size);
 
 /*
- * Parses the beginning of a crash report, ffic_gaussdb-<time>.log, which
- * openGauss since 3.0 writes when a signal kills it. Returns false if the
- * signal was not a SIGBUS for failed memory.
+ * Returns true if a crash report says that the server died of a SIGBUS for
+ * failed memory. report is the beginning of ffic_gaussdb-<time>.log, which
+ * openGauss since 3.0 writes when a signal kills it.
  */
 bool faults_memory_error_ended(
     const char *report, char *ret_message, size_t size);

@@ -49,15 +49,16 @@ decide_patience(const struct memory *memory, unsigned tries)
  */
 
 /*
- * Timeout for draining. After it the server is shut down instead of killed,
- * which takes little more than twice as long.
+ * Timeout for draining a primary: disconnecting its clients and waiting until
+ * the standbys have all WAL. After the timeout the server is shut down instead
+ * of killed, which takes a little more than twice this time.
  */
 #define DRAIN_MS      250
 #define DRAIN_POLL_MS 3
 /*
- * How long the server's state is valid after it was read. In this time no
- * client can log in and commit without waiting for a standby. All other commits
- * are safe whenever the server is killed.
+ * The server is killed only within this time after its state was read. That is
+ * too short for a client to log in and commit without waiting for a standby.
+ * Commits that do wait for a standby are safe whenever the server is killed.
  */
 #define FRESH_MS 10
 
@@ -116,8 +117,8 @@ await_drained(const struct instance *instance, struct moment deadline)
  * is killed. */
 #define EXIT_MS 1000
 /*
- * The longest wait for a moment at which a shutdown would not stall: see
- * shutdown_await_moment().
+ * The agent delays a shutdown by at most this long while a server thread is
+ * busy that would stall it (shutdown_await_moment()).
  */
 #define MOMENT_MS         5000
 #define SHORT_PATIENCE_MS 4000
@@ -271,9 +272,10 @@ end_starter(const struct agent_observer *observer, struct moment until)
 }
 
 /*
- * Returns true if the process is stopped: it then reacts only to SIGKILL, so do
- * not waste time on signals while clients wait. Checks repeatedly, because a
- * process that waits for its disk looks the same for a moment.
+ * Returns true if the server's process is suspended or stuck in the kernel. It
+ * then reacts only to SIGKILL, so other signals would only make clients wait.
+ * Checks repeatedly, because a process that waits for its disk looks the same
+ * for a moment.
  */
 static bool
 is_unresponsive(const struct instance *instance)
@@ -346,9 +348,11 @@ halt(struct agent_observer *observer, enum halt_until until,
 	pid_t pid;
 
 	observe_close(observer);
-	/* A server that started after the keeper was informed of the stop would
-	 * look like a new run to it, and its end like a crash: inform the
-	 * keeper again. */
+	/*
+	 * If a start was in progress, announce the stop to the keeper again.
+	 * Otherwise the keeper would regard the server that has just started as
+	 * a new run, and its end as a crash.
+	 */
 	if (end_starter(observer, share_of_time(deadline, 20)))
 		keeper_stand_down(observer, deadline);
 	end_helper(observer);

@@ -36,19 +36,24 @@ enum end decide_end(const struct drain *drain);
 /* How much time a server gets for its shutdown. */
 enum patience {
 	PATIENCE_FULL,
-	PATIENCE_SHORT, /* its disk is full or hangs, so a shutdown may hang too
-			 */
-	PATIENCE_NONE,  /* it has failed because it does not answer */
+	/* The server's disk is full or hangs, so a shutdown may hang too. */
+	PATIENCE_SHORT,
+	/* The server has been declared failed because it does not answer. */
+	PATIENCE_NONE,
 };
 
-/* tries is the parameter degraded_tries. */
+/*
+ * Decides how much time the server gets for its shutdown. tries is the
+ * parameter degraded_tries.
+ */
 enum patience decide_patience(const struct memory *memory, unsigned tries);
 
 /* Calls decide_patience() with the state that the monitors have stored. */
 enum patience halt_patience(const struct agent_observer *observer);
 
 enum halt_until {
-	HALT_ENDED, /* wait until it has exited by itself, if possible */
+	/* Wait until the server has exited by itself, if possible. */
+	HALT_ENDED,
 	/*
 	 * Kill the server as soon as the standbys have all of its WAL (see
 	 * decide_end()), or as soon as its shutdown has written and sent
@@ -69,8 +74,10 @@ enum halt_until {
 bool halt(struct agent_observer *observer, enum halt_until until,
     struct moment deadline, struct why *why);
 
-/* Waits while a dead server releases its memory. Returns false if its process
- * remains; does not wait for a dump. */
+/*
+ * Waits while a dead server releases its memory. Returns false if its process
+ * remains; does not wait for a core dump.
+ */
 bool halt_await_exit(const struct instance *instance, struct moment deadline);
 
 #endif

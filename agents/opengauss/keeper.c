@@ -23,9 +23,10 @@
 
 /* Timeout of a request. The keeper normally replies within two milliseconds. */
 #define KEEPER_MS 2000
-#define LATE_MS   200 /* shorter timeout after a request that timed out */
-#define SHARE     25  /* percentage of the time left */
-#define SCORE_MS  3000
+/* The timeout instead, if the previous request timed out. */
+#define LATE_MS  200
+#define SHARE    25 /* percentage of the time left */
+#define SCORE_MS 3000
 
 static struct moment
 share_of_time(struct moment deadline, int64_t most_ms)
@@ -138,8 +139,9 @@ fill_registration(const struct agent_observer *observer, bool must_refresh,
 		params->replication_access))
 		strcpy(of->replication_access, "nodes");
 	/*
-	 * If the value is too long, send an invalid one. An empty one would let
-	 * this region write without regard to the other.
+	 * If the parameter regions is too long, send an invalid value. An empty
+	 * one would let this region accept writes without regard to the other
+	 * region.
 	 */
 	if (!params->release &&
 	    !copy_text(of->regions, sizeof(of->regions), params->regions))
@@ -179,9 +181,11 @@ remember_late(const char *resource, bool late)
 	saved_state_close(&file);
 }
 
-/* Waits only briefly if the last request timed out, unless the action needs the
- * keeper: a failover runs many actions on a node one after the other, and
- * clients wait for all of them. */
+/*
+ * Sends a request to the keeper. If the last request timed out, waits only
+ * briefly, unless the action needs the keeper: a failover runs many actions on
+ * a node one after the other, and clients wait for all of them.
+ */
 static enum client_outcome
 send_request(const struct agent_observer *observer,
     const struct request *request, struct moment deadline,
@@ -289,7 +293,10 @@ revive_s(const struct opengauss_params *params, const struct agent_facts *facts)
 	return decide_restart(&restart) ? params->restart_window : 0;
 }
 
-/* Reports invalid parameters of which this node knows no valid value. */
+/*
+ * Sets *ret_complaint if a parameter is still invalid because this node has no
+ * earlier valid value to replace it.
+ */
 static void
 check_params(const struct opengauss_params *params, struct why *ret_complaint)
 {
@@ -347,7 +354,10 @@ keeper_register(const struct agent_observer *observer,
 	    observer->needs_keeper ? KEEPER_SILENCE_MS : KEEPER_MS;
 	enum client_outcome outcome;
 
-	/* The instance is being released to its administrator. */
+	/*
+	 * With release=true the instance is being handed back to its
+	 * administrator, so the keeper must not manage it.
+	 */
 	if (observer->params->release)
 		return;
 	request.registration.ndatabases = count_databases(&observer->instance);
@@ -383,8 +393,10 @@ keeper_register(const struct agent_observer *observer,
 	}
 }
 
-/* Sends a short request first, because it takes time to collect the data for a
- * registration. */
+/*
+ * This short request precedes the registration, because collecting the data for
+ * a registration takes time.
+ */
 void
 keeper_reload(const struct agent_observer *observer, struct moment deadline)
 {

@@ -29,7 +29,10 @@ enum keeper_occasion {
 	/* A start or a probe: Pacemaker may have lost the attributes of this
 	 * instance. */
 	KEEPER_FORGOTTEN,
-	/* A reload-agent action: Pacemaker is about to forget the role. */
+	/*
+	 * A reload-agent action, after which Pacemaker forgets for a moment
+	 * that the instance is promoted.
+	 */
 	KEEPER_RELOAD,
 };
 
@@ -43,7 +46,10 @@ void keeper_register(const struct agent_observer *observer,
     enum keeper_occasion occasion, struct moment deadline,
     struct agent_facts *facts);
 
-/* Returns 0 if this action is not a recurring monitor. */
+/*
+ * Returns the interval of the running monitor in seconds, or 0 if this action
+ * is not a recurring monitor.
+ */
 uint16_t keeper_monitor_interval_s(void);
 
 /*
@@ -53,8 +59,7 @@ uint16_t keeper_monitor_interval_s(void);
 bool keeper_awaits_failover(const struct agent_observer *observer);
 
 /*
- * Returns to whom the keeper's packet filter closes the ports of the registered
- * instance.
+ * Returns whom the keeper's packet filter keeps away from the instance's ports.
  */
 enum server_closure keeper_closure(const struct agent_observer *observer);
 
@@ -78,10 +83,10 @@ void keeper_stand_down(
 void keeper_stay(const struct agent_observer *observer, struct moment deadline);
 
 /*
- * Starts the task that an administrator requested (around.task); the keeper
- * answers in standby_task_claim(). *ret_source is the source for a rebuild in
- * gs_ctl's format, or "" for the primary. Returns false if the keeper does not
- * confirm the task.
+ * Claims the restart or rebuild that an administrator requested (around.task);
+ * the keeper answers in standby_task_claim(). *ret_source is the source for a
+ * rebuild in gs_ctl's format, or "" for the primary. Returns false if the
+ * keeper does not confirm the task.
  */
 bool keeper_claim_task(const struct agent_observer *observer,
     struct moment deadline, struct why *ret_source);
@@ -104,7 +109,10 @@ enum client_outcome keeper_grant(const struct agent_observer *observer,
  * of its builds.
  */
 
-/* Returns ROLE_UNKNOWN if the keeper does not know it. */
+/*
+ * Returns the role that the keeper assigns to this node's standby, or
+ * ROLE_UNKNOWN if the keeper has not decided or does not reply.
+ */
 enum role keeper_region_role(
     const struct agent_observer *observer, struct moment deadline);
 
@@ -115,9 +123,9 @@ bool keeper_region_source(const struct agent_observer *observer,
     struct moment deadline, struct why *ret_source);
 
 /*
- * Queries the keeper for the node from which this one would be copied, or with
- * is_last was copied last. Returns ANSWER_WAITING if the keeper does not reply.
- * *ret_source is zero unless the result is ANSWER_DONE.
+ * Asks the keeper about the node from which a build would copy or, if is_last
+ * is set, from which the last build copied. Returns ANSWER_WAITING if the
+ * keeper does not reply. *ret_source is zero unless the result is ANSWER_DONE.
  */
 enum answer_kind keeper_describe_source(const struct agent_observer *observer,
     bool is_last, struct copy_source *ret_source);

@@ -55,8 +55,8 @@
 
 /*
  * Sets synchronous_standby_names so that the server acknowledges no commit in
- * any role, until the keeper has verified a grant and set the names from the
- * record.
+ * any role, until the keeper has verified that a promotion was permitted, and
+ * has set the standbys that the keepers agreed on.
  */
 static bool
 close_names(const struct agent_observer *observer, struct moment deadline,
@@ -97,9 +97,10 @@ await_reaped(const struct instance *instance, struct moment deadline)
 }
 
 /*
- * Call this only while no process of the instance runs. The server removes a
- * pid file of a process that is gone. But it refuses to start if the file is
- * empty, or if another process has reused the pid.
+ * Removes a postmaster.pid that would prevent the start; no process of the
+ * instance may be running. The server itself removes the pid file of a process
+ * that is gone. But it refuses to start if the file is empty, or if another
+ * process has reused the pid.
  */
 static bool
 remove_pid_file(const struct instance *instance, struct why *why)
@@ -149,8 +150,11 @@ check_start(struct agent_observer *observer, enum launch_until until,
 	struct moment now = moment_now();
 	struct agent_facts facts;
 
-	/* gs_ctl was checked first, because it may exit when the server is
-	 * up. A login may take seconds while the server starts. */
+	/*
+	 * gs_ctl was checked before the server, because it may exit as soon as
+	 * the server is up. LAUNCH_BEGUN skips the login, which may take
+	 * seconds while the server starts.
+	 */
 	if (until == LAUNCH_BEGUN)
 		observe_process(observer, &facts);
 	else
@@ -376,13 +380,17 @@ make_directories(const struct agent_observer *observer, struct why *ret_missing)
 		else
 			log_warning("%s", ret_missing->text);
 	}
-	/* Done here because the server's environment is known, and with it
-	 * PGHOST, the directory of its socket. */
+	/*
+	 * Record the server's directories now, because its environment is known
+	 * at this point, and with it PGHOST, the directory of its socket.
+	 */
 	server_directories_learn(instance, observer->resource);
 }
 
-/* Reads the files again, because they may differ from the settings of the
- * server that ran until now. */
+/*
+ * Reads the instance's configuration files again, because they may differ from
+ * the settings of the server that ran until now.
+ */
 static bool
 reopen_instance(struct agent_observer *observer, struct why *why)
 {
@@ -491,8 +499,9 @@ describe_ports(struct agent_observer *observer, enum launch_until until,
 }
 
 /*
- * Installs the programs and the mode of the upgrade's current phase, which the
- * node may have missed while it was off.
+ * Installs the openGauss programs and sets the upgrade mode that the upgrade's
+ * current phase needs. The node may have missed a change of phase while it was
+ * off.
  */
 static bool
 follow_upgrade(const struct instance *instance, struct upgrade_state upgrade,
@@ -537,7 +546,10 @@ attempt_start(struct agent_observer *observer, enum launch_until until,
 	make_directories(observer, &missing);
 	environment_set_limits(&observer->instance);
 	ports = describe_ports(observer, until, former_port);
-	/* File timestamps use this clock, and are compared with it. */
+	/*
+	 * Use the clock of file timestamps, because `begun` is compared with
+	 * the times of log files.
+	 */
 	(void)clock_gettime(CLOCK_REALTIME_COARSE, &begun);
 	if (!gs_ctl_begin_start(&observer->instance, &ports, role,
 		upgrade_state_keeps_old_formats(upgrade) ? upgrade.from : 0,
@@ -557,8 +569,9 @@ attempt_start(struct agent_observer *observer, enum launch_until until,
 		(void)halt(observer, HALT_ENDED, deadline, NULL);
 	}
 	/*
-	 * Record the start only if the server is up or has failed. One that has
-	 * just been forked may not have written its files yet.
+	 * Record this start as the agent's own (lone_run.h), but only if the
+	 * server is up or has failed. A server that has just been forked may
+	 * not have written its files yet.
 	 */
 	if (!params_are_lite(observer->params) && (!up || until == LAUNCH_UP))
 		(void)lone_run_check(
@@ -567,9 +580,10 @@ attempt_start(struct agent_observer *observer, enum launch_until until,
 }
 
 /*
- * Starts the server after trial_start_undo(), and then writes the undone
- * changes back. If the start is not awaited, a monitor does that later, because
- * the server may not have read its settings yet.
+ * Starts the server after trial_start_undo() has reverted the changes of
+ * gaussha set, and then writes those changes back to postgresql.conf. If the
+ * start is not awaited, a monitor writes them back later, because the server
+ * may not have read its settings yet.
  */
 static bool
 start_with_former_values(struct agent_observer *observer,
@@ -620,8 +634,8 @@ launch(struct agent_observer *observer, enum launch_until until,
 		return true;
 	}
 	/*
-	 * Write back the changes of gaussha set that a power cut may have left
-	 * undone.
+	 * An earlier start may have reverted changes of gaussha set, and a
+	 * power cut may have kept it from writing them back. Do that now.
 	 */
 	trial_start_update(observer, 0);
 	/*
@@ -633,7 +647,10 @@ launch(struct agent_observer *observer, enum launch_until until,
 		    observer->resource, moment_after(deadline, -MARGIN_MS));
 	if (!trial_start_begin(observer) && trial_start_undo(observer))
 		return start_with_former_values(observer, until, deadline, why);
-	/* This attempt gets all the time, because a slow start may need it. */
+	/*
+	 * Give the attempt with the new settings all the remaining time, and
+	 * reserve none for a retry, because a slow start may need it.
+	 */
 	attempt = attempt_start(observer, until, deadline, why);
 	if (attempt != ATTEMPT_FAILED)
 		return attempt == ATTEMPT_DONE;
@@ -662,7 +679,10 @@ launch_restart(struct agent_observer *observer, enum launch_until until,
 
 	if (!halt(observer, HALT_SAVED, stopped_by, why))
 		return false;
-	/* Wrong directory permissions must not prevent a restart. */
+	/*
+	 * Correct the data directory's permissions: the server would not
+	 * restart if others had access.
+	 */
 	if (instance_close_directory(&observer->instance))
 		log_warning("%s was open to others than %s: that was changed, "
 			    "since the server would not start",

@@ -14,12 +14,17 @@ struct opengauss_params;
 struct why;
 
 enum launch_until {
-	/* gs_ctl runs in the background, which sets facts.starts; do not
-	 * wait */
+	/*
+	 * Return as soon as gs_ctl runs in the background; later actions see
+	 * that as facts.starts.
+	 */
 	LAUNCH_HANDED,
-	LAUNCH_BEGUN, /* the server's process exists */
-	/* the server replies, or has been in recovery for a moment; as
-	   LAUNCH_BEGUN while a failover waits */
+	LAUNCH_BEGUN, /* wait until the server's process exists */
+	/*
+	 * Wait until the server replies, or has been in recovery for a moment.
+	 * If a failover is waiting for this start, wait only as for
+	 * LAUNCH_BEGUN.
+	 */
 	LAUNCH_UP,
 };
 
@@ -30,10 +35,11 @@ enum launch_until {
  * moment. It does not wait for the end of the recovery, because Pacemaker
  * promotes another node only after this action. If the server does not come up,
  * stops it, sets *why to the server's own message, and returns false. Before
- * that it tries without the latest changes of gaussha set: trial_start.h.
+ * giving up, it tries again without the latest changes of gaussha set
+ * (trial_start.h).
  *
- * While a dead server remains, leaves the start to the repairer and returns
- * true.
+ * If the process of a dead server still exists, leaves the start to the
+ * repairer and returns true.
  */
 bool launch(struct agent_observer *observer, enum launch_until until,
     struct moment deadline, struct why *why);
@@ -43,9 +49,10 @@ bool launch(struct agent_observer *observer, enum launch_until until,
 void launch_is_over(const struct agent_observer *observer);
 
 /*
- * During an upgrade, installs the programs that its current phase needs, unless
- * a server or a build runs. launch() does so too, but too late if a power cut
- * has interrupted the switch: the instance cannot even be opened then.
+ * During an upgrade, installs the openGauss programs that the upgrade's current
+ * phase needs, unless a server or a build runs. launch() does so too, but if a
+ * power cut has interrupted the exchange of the programs, observe_open() fails
+ * before launch() is reached.
  */
 void launch_switch_programs(
     const struct opengauss_params *params, const char *resource);

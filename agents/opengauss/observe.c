@@ -58,7 +58,10 @@ observe_remember_user(const struct agent_observer *observer)
 		    instance->owner);
 }
 
-/* The range of observe_data_id(): the saved state has only small numbers. */
+/*
+ * The range of the hash that observe_data_id() returns. It is small because the
+ * saved state cannot store large numbers.
+ */
 #define DATA_IDS 999983
 /* A server that needs longer than this to report its state is slow. */
 #define ANSWER_MS 2000
@@ -98,10 +101,11 @@ observe_open(struct agent_observer *observer,
 }
 
 /*
- * Uses the directory and owner of the last good run, because the present owner
- * of the directory could replace it by a link to another user's database.
- * Without a last run, uses the directory's owner, but never root, and only if a
- * server runs there: the parameter datadir may be wrong.
+ * Finds the directory and owner of an instance that cannot be opened. Uses
+ * those of the last good run, because the present owner of the directory could
+ * replace it by a link to another user's database. Without a last run, uses the
+ * directory's owner, but never root, and only if a server runs there: the
+ * parameter datadir may be wrong.
  */
 static bool
 find_remains(const struct opengauss_params *params, const char *resource,
@@ -287,9 +291,10 @@ belongs_to_other_user(const struct instance *instance, const char *path)
 }
 
 /*
- * Returns true if another instance of the same user has the socket, which has
- * only the port in its name. That instance's state would be taken for this
- * one's. The socket's lock file has the pid of its server.
+ * Returns true if the unix socket belongs to another instance of the same user,
+ * which is possible because its name has only the port. The agent would then
+ * read the wrong instance's state. The socket's lock file has the pid of its
+ * server.
  */
 static bool
 is_socket_of_other_instance(
@@ -359,8 +364,11 @@ observe_database(struct agent_observer *observer, struct moment deadline,
 	/* The server may have exited meanwhile. */
 	ret_facts->presence =
 	    process_find(&observer->instance, &ret_facts->pid);
-	/* If the socket is missing and pg_hba.conf refuses TCP, the failure
-	 * does not show whether the server is stuck. */
+	/*
+	 * Check whether the process is stuck if the server did not answer, and
+	 * also if its socket is missing: a TCP login that pg_hba.conf refuses
+	 * shows nothing about that.
+	 */
 	ret_facts->stuck = (ret_facts->failure == SESSION_NO_ANSWER ||
 			       ret_facts->lost_socket.text[0] != '\0') &&
 			   process_is_stuck(ret_facts->pid);

@@ -22,12 +22,15 @@ struct why;
 
 /*
  * The user that runs the database is the parameter user, or else the user of
- * the last good run. Only if the database has never run here, it is the owner
- * of the data directory: later that owner could replace the directory by a link
- * to another user's database.
+ * the last good run. The owner of the data directory is used only if the
+ * database has never run here, because later that owner could replace the
+ * directory by a link to another user's database.
  */
 
-/* Stores the user for the keeper, after the parameter has changed. */
+/*
+ * Stores which user runs the database, so that the keeper learns of a change of
+ * the parameter user.
+ */
 void observe_remember_user(const struct agent_observer *observer);
 
 /* The observed instance; the session is reused by later calls. */
@@ -37,9 +40,12 @@ struct agent_observer {
 	struct instance instance;
 	struct why start_defect; /* why its next start would fail, or "" */
 	struct session *session; /* NULL until the database has replied */
-	/* The action fails without the keeper, so it waits for a slow one. */
+	/*
+	 * The action cannot succeed without the keeper, so it waits longer for
+	 * a slow keeper.
+	 */
 	bool needs_keeper;
-	struct start_failure failure; /* of the last launch() */
+	struct start_failure failure; /* why the last launch() failed */
 };
 
 /* Returns an OCF error and sets *why if no server runs and the instance cannot
@@ -50,10 +56,10 @@ enum ocf_status observe_open(struct agent_observer *observer,
 void observe_close(struct agent_observer *observer);
 
 /*
- * For actions that must continue if observe_open() fails. Sets only what is
- * needed to find the instance's processes: directory and owner of the last good
- * run. Returns false if there is neither a last run nor a directory of an
- * ordinary user.
+ * Opens the observer for an action that must continue although observe_open()
+ * has failed. Sets only what is needed to find the instance's processes:
+ * directory and owner of the last good run. Returns false if there is neither a
+ * last run nor a directory of an ordinary user.
  */
 bool observe_open_remains(struct agent_observer *observer,
     const struct opengauss_params *params, const char *resource);

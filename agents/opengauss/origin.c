@@ -62,22 +62,27 @@ decide_origin_content(const struct agent_facts *facts)
 		content = CONTENT_UNSEEN;
 	if (content == CONTENT_UNSEEN && decide_origin_follows(facts))
 		return CONTENT_CONTAINED;
-	/* A copy that this agent has made need not have streamed yet. */
+	/*
+	 * CONTENT_STRANGER means that the data has never followed a primary
+	 * here. That is expected of a copy that this agent has just built.
+	 */
 	if (content == CONTENT_STRANGER && facts->memory.builds > 0)
 		content = CONTENT_UNACKNOWLEDGED;
 	if (!decide_overwrite_is_proof(content))
 		return content;
 	/*
-	 * Keep the verdict that held the rebuild back, because the keeper may
-	 * know less now, as after a switch of regions. CONTENT_UNPROVEN is
-	 * exempt: it marks data that only rebuild=keep holds back.
+	 * If an earlier verdict on the data made the rebuild wait for an
+	 * administrator, keep that verdict, because the keeper may know less
+	 * now, as after a switch of regions. CONTENT_UNPROVEN is not kept: it
+	 * only marks data for which the parameter rebuild=keep prevents the
+	 * rebuild.
 	 */
 	if (facts->memory.held > CONTENT_UNPROVEN &&
 	    !decide_origin_follows(facts))
 		return (enum content)facts->memory.held;
 	/*
-	 * Ignore was_async after a build by this agent, which may have copied
-	 * that note from its source.
+	 * Ignore was_async after a build by this agent, because the build may
+	 * have copied that marker from the source node.
 	 */
 	if (facts->origin.was_async && content == CONTENT_UNACKNOWLEDGED &&
 	    facts->memory.builds == 0)

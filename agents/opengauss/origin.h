@@ -15,14 +15,24 @@ struct agent_facts;
 
 /* What the data directory shows; observe_origin() reads it. */
 struct data_origin {
-	/* Changes when other data is moved, copied or mounted there; never 0.
+	/*
+	 * A hash that changes when other data is moved, copied or mounted into
+	 * the data directory; never 0.
 	 */
 	unsigned data_id;
 	bool half_built; /* a build has begun to write, and did not finish */
 	/* No server runs, and the data is from before the last restore. */
 	bool superseded;
-	bool ran_alone; /* see lone_run_is_noted() */
-	bool was_async; /* see lone_run_was_async() */
+	/*
+	 * The server may have accepted commits outside of the cluster's control
+	 * (lone_run_is_noted()).
+	 */
+	bool ran_alone;
+	/*
+	 * The server may have acknowledged commits without a standby
+	 * (lone_run_was_async()).
+	 */
+	bool was_async;
 	/*
 	 * The damage because of which the server has just failed to start, or
 	 * "". examination_find_damage() sets it.
@@ -56,7 +66,10 @@ bool decide_origin_is_foreign(const struct agent_facts *facts);
 /* The WAL that a rebuild destroys although no other node may have it. */
 enum rebuild_loss {
 	REBUILD_LOSES_NOTHING,
-	/* from where the next primary took over to the end of its WAL */
+	/*
+	 * The WAL from the position at which the next primary took over to the
+	 * end of this node's WAL.
+	 */
 	REBUILD_LOSES_RANGE,
 	REBUILD_LOSES_UNKNOWN,
 };

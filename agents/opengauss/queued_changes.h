@@ -12,10 +12,13 @@
 
 #include "lib/moment.h"
 
-/* Applies the changes before a start, and waits for the result. */
+/*
+ * Applies the changes that gaussha set and gaussha hba have queued for this
+ * node, before a start, and waits for the result.
+ */
 void queued_changes_apply(const char *resource, struct moment deadline);
 
-/* Applies the changes to a running server, in the background. */
+/* Applies the queued changes to a running server, in the background. */
 void queued_changes_start(const char *resource, struct moment deadline);
 
 #endif

@@ -43,8 +43,11 @@ struct former {
 	char text[NOWNED * (CONF_NAME_MAX + CONF_VALUE_MAX)];
 };
 
-/* File suffixes. The restored settings are kept until the next change, because
- * Pacemaker may repeat a stop. */
+/*
+ * Suffixes of the file with the original settings. After they were restored,
+ * the file is renamed to RESTORED instead of deleted, because Pacemaker may
+ * repeat a stop.
+ */
 #define BEFORE   "settings-before"
 #define RESTORED "settings-restored"
 
@@ -130,8 +133,11 @@ release_remember(const struct agent_observer *observer)
 	    is_remembered(file))
 		return;
 	init_former(&former);
-	/* The value was set by an earlier release of GaussHA, so the original
-	 * one is lost. */
+	/*
+	 * If synchronous_standby_names already has the value that this agent
+	 * sets, an older GaussHA version wrote it without saving the original.
+	 * Then there is nothing to save.
+	 */
 	if (!conf_file_read(&observer->instance, "postgresql.conf",
 		former.settings, NOWNED, &why) ||
 	    strcmp(former.settings[0].value, SYNC_SETTINGS_NAMES_CLOSED) == 0)
@@ -201,8 +207,8 @@ restore_settings(const struct agent_observer *observer, struct moment deadline,
 }
 
 /*
- * Returns true if the server has another synchronous_standby_names, and false
- * if it does not answer.
+ * Returns true if the running server's synchronous_standby_names differs from
+ * `names`. Returns false if the server does not answer.
  */
 static bool
 has_other_names(

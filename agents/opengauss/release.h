@@ -16,7 +16,7 @@ struct opengauss_params;
 /*
  * Stores the parameter release for the stop action. Pacemaker passes a stop the
  * parameters of the last start or reload, and does not reload an instance whose
- * last action was a demote. Only its monitor gets the new value.
+ * last action was a demote. In that case only the monitor sees the new value.
  */
 void release_store_param(
     const struct opengauss_params *params, const char *resource);
@@ -25,9 +25,9 @@ void release_store_param(
 bool release_is_requested(const struct agent_observer *observer);
 
 /*
- * Stores the values in postgresql.conf of the settings that the keeper changes.
- * Call this before the first change; it does nothing until the stored values
- * have been restored.
+ * Saves the original values, from postgresql.conf, of the settings that the
+ * keeper changes. Must be called before the first change. Once values are
+ * saved, further calls do nothing until release_do() has restored them.
  */
 void release_remember(const struct agent_observer *observer);
 
@@ -37,8 +37,8 @@ void release_do(struct agent_observer *observer, struct moment deadline);
 
 /*
  * Stores the server's defaults as the original settings, on a node that has
- * never had the database. The settings that such a node copies were written by
- * the keeper, and may name no standby.
+ * never had the database. The settings that such a node copies from the primary
+ * are not originals: the keeper wrote them, and they may name no standby.
  */
 void release_remember_defaults(const char *resource);
 

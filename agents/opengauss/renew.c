@@ -37,18 +37,26 @@
  * directory.
  */
 
-/* How long to wait for a primary. Pacemaker waits for this start before it
- * promotes another instance. */
+/*
+ * How long a new node's start waits for a primary to send its settings. It is
+ * short because Pacemaker promotes no other instance until this start has
+ * ended.
+ */
 #define WAIT_MS 10000
-/* How long to wait until the primary's replconninfo names this node, which its
- * keeper adds. */
+/*
+ * How long to wait for the primary's keeper to add this node to the primary's
+ * replconninfo.
+ */
 #define NAMED_MS 20000
 #define ASK_MS   2000
 #define POLL_MS  250
-#define PIECE_MS 20 /* between requests, once the primary has answered */
+/* Time between requests for further pieces of the primary's settings. */
+#define PIECE_MS 20
 
-/* Requests one message from the keeper; returns false if no primary provides it
- * in time. */
+/*
+ * Requests the piece of the primary's configuration files at this offset,
+ * through the keeper. Returns false if no primary provides it in time.
+ */
 static bool
 request_piece(const char *resource, uint32_t offset, struct moment until,
     struct primary_settings *ret_settings, bool *ret_has_keeper)
@@ -80,8 +88,10 @@ request_piece(const char *resource, uint32_t offset, struct moment until,
 	}
 }
 
-/* Returns false if the files do not arrive in time. Sets *why only if a primary
- * has answered. */
+/*
+ * Receives the primary's configuration files through the keeper. Returns false
+ * if they do not arrive in time. Sets *why only if a primary has answered.
+ */
 static bool
 receive_files(const char *resource, struct moment deadline,
     struct primary_files *ret_files, bool *ret_has_keeper, struct why *why)
@@ -128,8 +138,11 @@ find_addresses(struct standby_node *node)
 	freeifaddrs(found);
 }
 
-/* Returns false if the primary's openGauss is of another release. A standby
- * with older programs might fail only when it replays what they do not know. */
+/*
+ * Returns false if the primary runs another version of openGauss. A standby
+ * with older programs might fail only much later, when it replays a WAL record
+ * that they do not know.
+ */
 static bool
 check_release(const struct opengauss_params *params,
     const struct primary_files *settings, struct why *why)
@@ -176,7 +189,10 @@ store_as_last_run(const struct opengauss_params *params, const char *resource,
 		    last_run_replace_file(resource, "postgresql.conf", conf);
 	if (error == 0)
 		error = last_run_replace_file(resource, "pg_hba.conf", hba);
-	/* Written last, because it implies that the copies exist. */
+	/*
+	 * Write the record of the last run after the two configuration files,
+	 * because its existence implies that they are stored.
+	 */
 	if (error == 0)
 		error = last_run_write(resource, &last);
 	if (error != 0)
@@ -212,7 +228,8 @@ fetch_conf(const char *resource, struct moment deadline,
 }
 
 /*
- * Returns false if no settings are available. *why then has what the
+ * Fetches and stores the primary's settings, for a node that has never had the
+ * database. Returns false if none are available; *why then says what the
  * administrator must do, or is unchanged. *ret_may_come is set if a later start
  * may find a primary.
  */
@@ -344,7 +361,10 @@ renew(struct agent_observer *observer, enum ocf_status status,
 			release_remember_defaults(resource);
 		verdict = no_data_probe(resource, params->datadir, &last, why);
 	}
-	/* After "not installed" Pacemaker would never try again. */
+	/*
+	 * A later start may find a primary, so do not return OCF_ERR_INSTALLED,
+	 * after which Pacemaker would never try again.
+	 */
 	if (may_come)
 		status = OCF_ERR_GENERIC;
 	if (verdict != NO_DATA_MAKE)

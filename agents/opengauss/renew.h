@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * renew.h - creates a new data directory if the database has lost its own. It
- * counts as half built, so a rebuild follows.
+ * renew.h - creates a new data directory if the database has lost its own. The
+ * new directory counts as half built, so a rebuild follows.
  */
 #ifndef AGENTS_OPENGAUSS_RENEW_H
 #define AGENTS_OPENGAUSS_RENEW_H
@@ -22,7 +22,10 @@ struct why;
 bool renew_keep_foreign_data(const struct agent_observer *observer,
     const struct agent_facts *facts, struct moment deadline);
 
-/* Stores what renew() needs. Does so only while the database runs well. */
+/*
+ * Saves the owner and the settings that renew() needs to create the data
+ * directory again. Does so only while the database runs well.
+ */
 void renew_prepare(
     const struct agent_observer *observer, const struct agent_facts *facts);
 

@@ -120,9 +120,11 @@ renew_directory(const struct agent_observer *observer, const char *path,
 	return true;
 }
 
-/* For data from before the last restore, which is never started. Renames the
+/*
+ * Keeps data from before the last restore, which is never started: renames the
  * data directory and creates a new one. Returns false and sets *why if either
- * is impossible. */
+ * is impossible.
+ */
 static bool
 keep_superseded_data(const struct agent_observer *observer,
     const struct agent_facts *facts, struct moment deadline, struct why *why)
@@ -136,7 +138,11 @@ keep_superseded_data(const struct agent_observer *observer,
 	if (owner_file_exists(instance, path)) {
 		if (instance_is_half_built(instance))
 			return true;
-		/* An administrator has put other data here since. */
+		/*
+		 * The old data was already kept under that name, and an
+		 * administrator has put other data into the data directory
+		 * since. Choose another name.
+		 */
 		kept_directory_name(
 		    instance->datadir, (unsigned)time(NULL), path);
 	}
@@ -170,7 +176,10 @@ stop_and_keep_data(struct agent_observer *observer,
 	keeper_stand_down(observer, deadline);
 	if (!halt(observer, HALT_ENDED, deadline, why))
 		return false;
-	/* The settings may have changed since the last monitor. */
+	/*
+	 * Save the node's settings again for the new directory, because they
+	 * may have changed since the last monitor.
+	 */
 	renew_prepare(observer, facts);
 	if (!kept_directory_move(instance, path, why))
 		return false;
@@ -207,18 +216,23 @@ repair_isolate_copies(const struct instance *instance)
  */
 
 enum region_name {
-	REGION_NAME_FITS, /* also without the parameter regions */
 	/*
-	 * The name is right now, but the existing tablespaces are stored under
-	 * another one.
+	 * Nothing more is needed; always the result in a cluster without
+	 * regions.
+	 */
+	REGION_NAME_FITS,
+	/*
+	 * pgxc_node_name has been set, but the existing tablespaces are stored
+	 * under another name.
 	 */
 	REGION_NAME_NEEDS_FULL_BUILD,
 	REGION_NAME_UNKNOWN, /* the reason was logged */
 };
 
 /*
- * Timeouts of the two rounds: a node that is off must not use up the time, and
- * a slow one gets longer in the second round.
+ * The possible source nodes are tried twice, with these timeouts: the short one
+ * keeps a node that is off from using up the time, and the long one is for a
+ * slow node.
  */
 static const int64_t patience_ms[] = { 700, 3000 };
 
@@ -305,9 +319,9 @@ set_node_name(const struct instance *instance, const char *name,
 }
 
 /*
- * Sets pgxc_node_name to that of the build's source, which is "remotehost=...
- * remoteport=...", or "" for the primary. Call this only after the old data was
- * kept, because that copy needs the old name.
+ * Sets pgxc_node_name to that of the build's source. source is "remotehost=...
+ * remoteport=...", or "" for the primary. If the old data is to be kept, that
+ * must be done first, because it needs the old name.
  */
 static enum region_name
 copy_source_name(const struct agent_observer *observer, const char *source,
@@ -334,15 +348,23 @@ copy_source_name(const struct agent_observer *observer, const char *source,
 		   : REGION_NAME_NEEDS_FULL_BUILD;
 }
 
-/* The timeout of an inspection, and of the stop before a rebuild. */
+/*
+ * The timeout for examining this node before a rebuild, and for stopping its
+ * server.
+ */
 #define BRIEF_MS     10000
 #define EXIT_POLL_MS 10
 
-/* For a standby that cannot follow: gs_ctl does an incremental build if
- * possible, otherwise a full one. */
+/*
+ * The build mode for a standby that cannot follow: gs_ctl does an incremental
+ * build if possible, otherwise a full one.
+ */
 #define BUILD_NEEDED "auto"
-/* For a rebuild that an administrator requested, because of doubtful data, or
- * from a standby to reduce the load on the primary. */
+/*
+ * The modes of a full build, which is used on an administrator's request or if
+ * the data is doubtful. BUILD_FROM_STANDBY copies from a standby, to reduce the
+ * load on the primary.
+ */
 #define BUILD_FULL         "full"
 #define BUILD_FROM_STANDBY "standby_full"
 
@@ -394,9 +416,10 @@ choose_build_mode(const struct agent_observer *observer,
 }
 
 /*
- * Takes the source's pgxc_node_name. Returns false if the name is unknown and
- * the build must wait. A rebuild that an administrator has ordered does not
- * wait, because the order would be lost; gaussha check reports a wrong name.
+ * Gives this node the pgxc_node_name of the build's source. Returns false if
+ * that name is unknown and the build must wait. A rebuild that an administrator
+ * has ordered does not wait, because the order would be lost; gaussha check
+ * reports a wrong name.
  */
 static bool
 adopt_source_name(const struct agent_observer *observer,
@@ -413,7 +436,8 @@ adopt_source_name(const struct agent_observer *observer,
 
 /*
  * Stores the pid of gs_ctl and the flag rebuilding in one write. Otherwise
- * another action would take that gs_ctl for a start.
+ * another action could see only the pid, and assume that this gs_ctl is
+ * starting the server.
  */
 static void
 remember_builder(const struct agent_observer *observer, pid_t builder)
@@ -451,8 +475,9 @@ begin_data_copy(struct agent_observer *observer,
 	const char *mode;
 
 	/*
-	 * Only before the first try: after a failed build, the tablespaces
-	 * contain only what that build has left.
+	 * Move files out of the tablespaces' locations only before the first
+	 * try: after a failed build, they contain only what that build has
+	 * left.
 	 */
 	if (facts->inspection.is_empty && tries == 0 &&
 	    !clear_tablespaces(observer, facts, why))
@@ -603,8 +628,9 @@ start_repaired_server(struct agent_observer *observer,
 
 /*
  * Kills a dead server that is still writing its core dump, which halt() would
- * spare. The rebuild gets here only when it need not wait for the dump any more
- * (OBSTACLE_DUMP). The process that writes the dump counts as a server.
+ * spare. This happens only when the rebuild has waited long enough for the
+ * dump, or was ordered (OBSTACLE_DUMP). process_find_servers() also finds the
+ * process that writes the dump.
  */
 static void
 give_up_dump(struct agent_observer *observer, struct moment deadline)

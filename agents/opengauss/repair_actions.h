@@ -15,9 +15,12 @@ struct instance;
 struct agent_observer;
 struct why;
 
-/* Call this before a start. Isolates the copies beside the data directory.
- * Returns true if that directory was a copy itself, and its settings have
- * changed. */
+/*
+ * Must be called before a start. Isolates the old data directories that
+ * rebuilds have kept, so that a server started in one cannot join the cluster
+ * (kept_copy.h). If the data directory is itself such a copy that was moved
+ * back, restores its settings and returns true.
+ */
 bool repair_isolate_copies(const struct instance *instance);
 
 /* Returns false if the action has failed; facts->inspection then has the

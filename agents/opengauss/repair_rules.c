@@ -197,8 +197,10 @@ obstacle_in_data(const struct agent_facts *facts)
 		return content == CONTENT_UNSEEN ? OBSTACLE_UNEXAMINED
 						 : OBSTACLE_NEEDS_ORDER;
 	/*
-	 * Acknowledged commits that the primary lacks need an order here,
-	 * because the keeper reports their loss only while the server runs.
+	 * If the damaged data has acknowledged commits that the primary lacks,
+	 * rebuild only on an administrator's order. The keeper reports the loss
+	 * of such commits only while the server runs, which a damaged one does
+	 * not.
 	 */
 	if (facts->memory.is_damaged && content == CONTENT_ACKNOWLEDGED &&
 	    !decide_repair_is_ordered(facts))
@@ -214,9 +216,9 @@ obstacle_in_data(const struct agent_facts *facts)
 }
 
 /*
- * Returns true if rebuild=keep forbids the rebuild. It protects even commits
- * that were never acknowledged. After a restore or a change of regions, the
- * data is kept as a copy instead, and the rebuild continues.
+ * Returns true if rebuild=keep forbids the rebuild. That setting protects even
+ * commits that were never acknowledged. After a restore or a change of regions,
+ * the data is kept as a copy instead, and the rebuild continues.
  */
 static bool
 is_kept_in_place(const struct agent_facts *facts)
@@ -280,9 +282,9 @@ is_rebuild_permitted(const struct agent_facts *facts)
 /*
  * Returns true if the data is damaged, and a copy from another node may replace
  * it. Without a primary there is no source, so the start fails instead of
- * waiting: Pacemaker promotes no node while a start runs. A cascade in a
- * following region may wait, because it delays no promotion, and its keeper
- * learns the source only some time after the start has begun.
+ * waiting: Pacemaker promotes no node while a start runs. A cascade standby in
+ * the region that does not write may wait, because it delays no promotion, and
+ * its keeper learns the source only some time after the start has begun.
  */
 static bool
 is_damage_repairable(const struct agent_facts *facts)
@@ -302,8 +304,9 @@ is_copy_complete(const struct agent_facts *facts)
 }
 
 /*
- * Returns true if the copy has made no progress for too long. A missing primary
- * only shortens that time, because its keeper may just be restarting.
+ * Returns true if the copy has made no progress for too long. If the source
+ * seems to be gone, the allowed time is only shortened and the copy is not
+ * ended at once, because the source's keeper may just be restarting.
  */
 static bool
 has_copy_stalled(const struct agent_facts *facts)
@@ -383,8 +386,10 @@ decide_repair_is_wanted(const struct agent_facts *facts)
 	       obstacle_on_node(facts) == OBSTACLE_NONE;
 }
 
-/* An incremental build needs existing data, and would keep its term and its
- * damage. */
+/*
+ * An incremental build cannot fill an empty directory, and would not remove a
+ * foreign term or damage from existing data.
+ */
 bool
 decide_repair_copies_all(const struct agent_facts *facts)
 {

@@ -16,18 +16,22 @@ struct opengauss_params;
 struct why;
 
 /*
- * After this many builds without streaming in between, the agent reports that
- * an administrator must help. It retries after a pause, which doubles each
- * time, because the cause may have been a network problem.
+ * After REBUILDS_MAX builds without streaming in between, the agent reports
+ * that an administrator must help. It still retries, because the cause may have
+ * been a network problem. The pause begins at REBUILD_REST_S, and doubles up to
+ * REBUILD_DOUBLES times.
  */
 #define REBUILDS_MAX    3
 #define REBUILD_REST_S  60
 #define REBUILD_DOUBLES 6
-/* The pause after the first failure; it doubles until REBUILDS_MAX. */
+/*
+ * The pause after the first failed build. It doubles with each failure until
+ * there were REBUILDS_MAX builds.
+ */
 #define REBUILD_RETRY_S 2
 /*
- * How long a copy may make no progress. This doubles with each try, because the
- * source first runs a checkpoint, which may take minutes.
+ * A copy that makes no progress for this long is aborted. The time doubles with
+ * each try, because the source first runs a checkpoint, which may take minutes.
  */
 #define REBUILD_STALL_S 7
 /*
@@ -35,17 +39,21 @@ struct why;
  * 120 s for a node that hangs.
  */
 #define REBUILD_LONG_STALL_S 150
-/* The duration of REPAIR_REFUSED. */
+/* After a check has refused the rebuild, it is repeated after this time. */
 #define REBUILD_RECHECK_S 4
-/* Without a primary, data that no copy has changed is started after this time,
- * because a promotion may need it. */
+/*
+ * If there is no primary to copy from for this long, and no build has changed
+ * the data yet, the server is started with that data, because a promotion may
+ * need it.
+ */
 #define REBUILD_NO_SOURCE_S 3
 /* The longest wait for the core dump of a dead server. */
 #define REBUILD_DUMP_S 600
 
 enum rebuild_policy {
-	REBUILD_ALWAYS,      /* rebuild=auto */
-	REBUILD_UNLESS_LOST, /* rebuild=keep: not if data may be lost */
+	REBUILD_ALWAYS, /* rebuild=auto */
+	/* rebuild=keep: do not rebuild if data may be lost. */
+	REBUILD_UNLESS_LOST,
 	REBUILD_NEVER,
 };
 
@@ -57,13 +65,23 @@ enum repair_obstacle {
 	OBSTACLE_PAUSE,
 	OBSTACLE_START_DEFECT,
 	OBSTACLE_NO_KEEPER,
-	OBSTACLE_NO_PRIMARY, /* or only one with an older term */
+	/*
+	 * There is no primary, or only one with an older term than this
+	 * standby.
+	 */
+	OBSTACLE_NO_PRIMARY,
 	OBSTACLE_TWO_PRIMARIES,
-	OBSTACLE_COUNTED_ON, /* the keeper's decide_build() forbids it */
+	/*
+	 * The keepers may still rely on this standby's data (decide_build()).
+	 */
+	OBSTACLE_COUNTED_ON,
 	OBSTACLE_UNEXAMINED,
 	OBSTACLE_DUMP,
-	OBSTACLE_COPY, /* decide_copy() does not permit it */
-	/* Only gaussha rebuild removes these two. */
+	OBSTACLE_COPY, /* decide_copy() forbids the copy */
+	/*
+	 * These two obstacles remain until an administrator runs gaussha
+	 * rebuild.
+	 */
 	OBSTACLE_POLICY_KEEPS,
 	OBSTACLE_NEEDS_ORDER,
 };
@@ -91,8 +109,8 @@ bool decide_repair_is_ordered(const struct agent_facts *facts);
 bool decide_repair_is_wanted(const struct agent_facts *facts);
 
 /*
- * Returns true if the data of a stopped server may be renamed, and a new copy
- * built now.
+ * Returns true if a rebuild could begin now although the server has not been
+ * started, so that the data directory may be renamed.
  */
 bool decide_repair_may_precede_start(const struct agent_facts *facts);
 
@@ -102,8 +120,11 @@ bool decide_repair_copies_all(const struct agent_facts *facts);
 /* Returns the verdict of decide_copy() on facts->inspection. */
 enum copy_verdict decide_repair_copy(const struct agent_facts *facts);
 
-/* Returns the number of builds that have failed. Those from an earlier source
- * do not count: its loss may have been the cause. */
+/*
+ * Returns the number of builds that have failed. Builds from a former source
+ * node do not count, because the loss of that node may have caused their
+ * failure.
+ */
 unsigned decide_repair_tries(const struct agent_facts *facts);
 
 /* Returns the policy of the parameter rebuild; REBUILD_NEVER with mode=lite. */

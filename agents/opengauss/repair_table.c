@@ -18,8 +18,8 @@
  */
 #define YOUNG_SERVER_S 60
 /*
- * A crash is remembered this long after the stop. Later an administrator may
- * have repaired the files.
+ * For this long after a stop, the agent remembers that the server crashed at
+ * its start. Later an administrator may have repaired the files.
  */
 #define CRASH_RECALL_S 10
 
@@ -93,8 +93,10 @@ decide_repair(const struct agent_facts *facts)
 	return NULL;
 }
 
-/* No other function changes the step. A repair that ends or begins anew forgets
- * its cause. */
+/*
+ * Changes the repair's step; no other function does. Entering REPAIR_IDLE or
+ * REPAIR_STARTING also clears why the repair was needed, and its errors.
+ */
 static void
 enter_step(enum repair_step step, unsigned now_s, struct memory *memory)
 {
@@ -184,7 +186,11 @@ note_data_given_up(const struct agent_facts *facts, struct memory *memory)
 	memory->builds = decide_repair_tries(facts);
 	memory->built_term = (unsigned)facts->around.primary_term;
 	memory->built_leader = facts->leader_id;
-	memory->built_data = 0; /* renamed data may be moved back */
+	/*
+	 * Forget the data's id, because an administrator may move the renamed
+	 * data back.
+	 */
+	memory->built_data = 0;
 	memory->held = CONTENT_UNSEEN;
 	memory->repair_error[0] = '\0';
 }
@@ -233,15 +239,15 @@ void
 repair_note_facts(const struct agent_facts *facts, struct memory *memory)
 {
 	/*
-	 * The copy was begun by an earlier release of the agent, or before the
-	 * last start action.
+	 * A rebuild without a repair step was begun by an older version of the
+	 * agent, or before the last start action.
 	 */
 	if (memory->rebuilding && memory->repair == REPAIR_IDLE)
 		repair_note_interruption(
 		    REPAIR_BY_FOUND_COPY, facts->now_s, memory);
 	/*
-	 * A smaller count is progress too: it falls if a process of the copy is
-	 * orphaned and exits.
+	 * A lower byte count is progress too: the sum falls when one of the
+	 * build's processes is orphaned and exits.
 	 */
 	if (facts->copy.is_own &&
 	    (facts->copy.is_busy || facts->copy.kb < memory->copied_kb ||
@@ -250,8 +256,9 @@ repair_note_facts(const struct agent_facts *facts, struct memory *memory)
 		memory->repair_s = facts->now_s;
 	}
 	/*
-	 * Forget earlier builds if other data has replaced the copy, because
-	 * their permission does not apply to it.
+	 * Forget earlier builds if other data has been put into the directory:
+	 * the permission to overwrite what they left does not apply to that
+	 * data.
 	 */
 	if (memory->repair != REPAIR_COPYING && !facts->origin.half_built &&
 	    facts->origin.data_id != memory->built_data)

@@ -12,13 +12,22 @@
 struct agent_facts;
 struct memory;
 
-/* The numbers are stored: add new ones at the end. */
+/*
+ * The steps of a repair. Their numbers are stored in the saved state, so add
+ * new steps at the end.
+ */
 enum repair_step {
 	REPAIR_IDLE,
 	REPAIR_STARTING, /* from any start until the server streams */
-	REPAIR_WAITING,  /* until decide_repair_obstacle() finds none */
-	REPAIR_CHECKING, /* decide_copy() and decide_overwrite() */
-	REPAIR_REFUSED,  /* a pause before the next check */
+	/* Until decide_repair_obstacle() finds no obstacle to the rebuild. */
+	REPAIR_WAITING,
+	/*
+	 * decide_copy() and decide_overwrite() judge whether the rebuild may
+	 * begin.
+	 */
+	REPAIR_CHECKING,
+	/* The check has refused the rebuild; a pause before the next check. */
+	REPAIR_REFUSED,
 	REPAIR_COPYING,
 };
 
@@ -48,9 +57,13 @@ enum repair_event {
 /* The actions, which repair_act() carries out. */
 enum repair_action {
 	REPAIR_DO_NOTHING,
-	REPAIR_DO_INSPECT, /* end a dump; fill in struct repair_inspection */
-	REPAIR_DO_KEEP,    /* stop the server, and rename its data */
-	REPAIR_DO_COPY,    /* begin gs_ctl build, which destroys the data */
+	/*
+	 * Abort a dead server's core dump, and fill in struct
+	 * repair_inspection.
+	 */
+	REPAIR_DO_INSPECT,
+	REPAIR_DO_KEEP, /* stop the server, and rename its data */
+	REPAIR_DO_COPY, /* begin gs_ctl build, which destroys the data */
 	REPAIR_DO_END_COPY,
 	REPAIR_DO_START,
 };
@@ -78,13 +91,18 @@ void repair_note_transition(const struct repair_transition *row,
  */
 void repair_note_facts(const struct agent_facts *facts, struct memory *memory);
 
-/* What Pacemaker's actions do to the repair, in any step. */
+/*
+ * The ways in which Pacemaker's actions interrupt a repair, whatever its step
+ * is.
+ */
 enum repair_interruption {
 	REPAIR_BY_STOP,
 	REPAIR_BY_START, /* a start action that launches no server */
 	REPAIR_BY_LAUNCH,
-	REPAIR_BY_DEFERRED_LAUNCH, /* until a dead server has exited */
-	REPAIR_BY_FOUND_COPY,      /* a copy was begun before this action */
+	/* The server's start is postponed until a dead server has exited. */
+	REPAIR_BY_DEFERRED_LAUNCH,
+	/* The action has found a build that began before it. */
+	REPAIR_BY_FOUND_COPY,
 };
 
 void repair_note_interruption(enum repair_interruption interruption,

@@ -22,22 +22,37 @@
 #include "lib/run_file.h"
 #include "ocf/agent.h"
 
-/* The deadline of an action of the table. SIGALRM ends a repairer that exceeds
- * it. */
+/*
+ * The time limit for one action of the repair (enum repair_action). SIGALRM
+ * ends a repairer that exceeds it by STEP_MARGIN_S.
+ */
 #define STEP_S        120
 #define STEP_MARGIN_S 10
-/* The repairer outlives the monitors' interval by this time. */
+/*
+ * A repairer that a monitor has started runs for the monitor's interval plus
+ * this time, in case the next monitor is late.
+ */
 #define LATE_MONITOR_S 2
 /*
  * The repairer's lifetime after a start or demote. It is long, because the
  * first monitor may wait for a promotion, which may wait for the repair.
  */
 #define FIRST_MONITOR_S 60
-/* More transitions without a pause would be a loop. */
+/*
+ * The most transitions of the repair's state machine without a pause; more
+ * would mean an endless loop.
+ */
 #define TRANSITIONS_MAX 12
-#define END_SHARE       30 /* percentage of an action's time */
+/*
+ * The percentage of an action's time for which it waits for a step of the
+ * repair to end.
+ */
+#define END_SHARE 30
 
-/* A step is observed more often in its first seconds. */
+/*
+ * In the first EAGER_S of REPAIR_WAITING, the repairer polls every
+ * EAGER_POLL_MS instead of every POLL_MS.
+ */
 #define EAGER_S       10
 #define EAGER_POLL_MS 100
 #define POLL_MS       250
@@ -139,8 +154,8 @@ store_repair(const struct agent_observer *observer,
 }
 
 /*
- * Runs the row's action and stores the transition. A check that is refused
- * again and again is logged only once.
+ * Carries out the action of this row of the repair table, and stores the
+ * transition. If the rebuild is refused repeatedly, that is logged only once.
  */
 static bool
 make_transition(const struct repair_transition *row,
@@ -180,8 +195,8 @@ repairer_catch_up(struct agent_observer *observer, struct agent_facts *facts)
 }
 
 /*
- * Carries over the facts that the repairer does not observe each time, because
- * only monitors and inspections examine the node.
+ * Copies the facts that are expensive to collect from the previous observation.
+ * Only monitors and REPAIR_DO_INSPECT collect them.
  */
 static void
 keep_costly_facts(const struct agent_facts *before, struct agent_facts *facts)
@@ -199,9 +214,9 @@ keep_costly_facts(const struct agent_facts *before, struct agent_facts *facts)
 }
 
 /*
- * Observes the instance. The keeper is queried last, so that its permission is
- * fresh. While the server is only starting, this needs neither a login nor a
- * registration.
+ * Observes the instance. The keeper is queried last, so that its permission for
+ * a rebuild is fresh. While the server is only starting, this needs neither a
+ * login nor a registration.
  */
 static bool
 observe_for_repair(struct agent_observer *observer, bool must_register,
@@ -269,7 +284,10 @@ repairer_pause_ms(const struct agent_facts *facts)
 		   : POLL_MS;
 }
 
-/* Returns true if the keeper has called repairer_file_wake(). */
+/*
+ * Sleeps for up to ms. Returns true if the keeper has woken this process by
+ * repairer_file_wake().
+ */
 static bool
 repairer_sleep(int64_t ms)
 {
@@ -291,8 +309,9 @@ repairer_run(int fd, struct agent_observer *observer, struct agent_facts *facts)
 	bool is_woken = false;
 
 	/*
-	 * If a step is due, take its lock at once. Otherwise monitors in quick
-	 * succession would end each repairer before its first step.
+	 * If a step is due, take the lock REPAIRER_ACTS at once, which protects
+	 * this process from being ended. Otherwise monitors in quick succession
+	 * would end each repairer before its first step.
 	 */
 	if (!repairer_file_lock(
 		fd, REPAIRER_LIVES, moment_after(moment_now(), POLL_MS)) ||
@@ -324,15 +343,20 @@ repairer_leave(struct agent_observer *observer, struct agent_facts *facts)
 
 	if (observer->params->release)
 		return;
-	/* launch() may have changed the step. */
+	/*
+	 * Read the saved state again, because launch() may have changed the
+	 * repair's step.
+	 */
 	if (saved_state_open(observer->resource, &file))
 		facts->memory = file.memory;
 	saved_state_close(&file);
 	if (facts->memory.repair == REPAIR_IDLE &&
 	    facts->memory.last_role == ROLE_PRIMARY)
 		return;
-	/* The child keeps neither the session's descriptor nor those of the
-	 * log. */
+	/*
+	 * Close the session and the log before the fork, because the child does
+	 * not keep their descriptors.
+	 */
 	observe_close(observer);
 	log_close();
 	log_open_at_need(program);

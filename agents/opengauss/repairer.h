@@ -18,8 +18,10 @@ struct agent_facts;
 struct agent_observer;
 struct call;
 
-/* Ends the repairer between two steps; a copy continues. Returns false if a
- * step still runs at the deadline. */
+/*
+ * Ends the repairer process between two of its steps; a running gs_ctl build
+ * continues. Returns false if a step still runs at the deadline.
+ */
 bool repairer_dismiss(const char *resource, struct moment deadline);
 
 /*
@@ -28,12 +30,16 @@ bool repairer_dismiss(const char *resource, struct moment deadline);
  */
 void repairer_end(const struct call *call);
 
-/* Makes the transitions that have no action. Needs the keeper's reply in
- * *facts. */
+/*
+ * Advances the repair's state machine as far as it can go without carrying out
+ * an action. *facts must contain the keeper's reply.
+ */
 void repairer_catch_up(
     struct agent_observer *observer, struct agent_facts *facts);
 
-/* Call this last in an action. Detaches a process that calls repairer_run(). */
+/*
+ * Starts the repairer as a detached process. Must be called last in an action.
+ */
 void repairer_leave(struct agent_observer *observer, struct agent_facts *facts);
 
 #endif

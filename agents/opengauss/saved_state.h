@@ -22,7 +22,10 @@
 
 #define RUN_DIR OWN_DIRECTORY_RUN
 
-/* Maximum of any number, to limit the effect of a corrupt line. */
+/*
+ * The largest number that is accepted from the state file, to limit the effect
+ * of a corrupt line.
+ */
 #define SAVED_STATE_COUNT_MAX 1000000000
 
 struct saved_state_file {
@@ -30,12 +33,18 @@ struct saved_state_file {
 	struct memory memory;
 	/* A gs_ctl running in the background, or 0. */
 	pid_t helper;
-	/* start time in ticks since boot, because a pid may be reused */
+	/*
+	 * The start time of `helper` in ticks since boot, because its pid may
+	 * be reused.
+	 */
 	uint64_t helper_begun;
 };
 
-/* Returns false if the lock is not available within a second. *ret_file can be
- * used in any case. */
+/*
+ * Locks and reads the resource's saved state. Returns false if the lock is not
+ * available within a second; *ret_file is then empty, but can still be used and
+ * closed.
+ */
 bool saved_state_open(const char *resource, struct saved_state_file *ret_file);
 
 /* Writes the data if it has changed, and releases the lock. */
@@ -48,7 +57,7 @@ struct monitor_result {
 	/* a standby that must become a cascade standby, or the other way
 	 * round */
 	bool misplaced;
-	unsigned reason_hash; /* see facts.h */
+	unsigned reason_hash; /* see struct memory in facts.h */
 };
 
 /* Updates the stored data with the results of a monitor. */
@@ -83,7 +92,10 @@ struct restart_facts {
 	bool is_wanted; /* on_primary_failure=restart */
 	unsigned limit, window_s;
 	unsigned now_s; /* seconds since boot */
-	/* restarts in the present window, and its begin */
+	/*
+	 * The number of restarts in the present time window, and when that
+	 * window began.
+	 */
 	unsigned restarts, begun_s;
 };
 

@@ -14,11 +14,14 @@
 #include "lib/log.h"
 #include "lib/why.h"
 
-/* The changes count as good once a server has run with them for this long. */
+/*
+ * The changes of gaussha set count as good once a server has run with them for
+ * this long.
+ */
 #define PASSED_MS 30000
 /*
- * The changes are undone after this many failures, because a single early crash
- * may have any cause.
+ * The changes of gaussha set are undone only after this many failures of the
+ * server, because a single early crash may have any cause.
  */
 #define FAILURES_MAX 2
 #define WRITE_MS     2000

@@ -13,31 +13,37 @@
 
 struct agent_observer;
 
-/* Call this before a start. Returns false if the changes have failed already,
- * and should be undone without another attempt. */
+/*
+ * Must be called before a start. Returns false if starts with the latest
+ * changes of gaussha set have already failed, so that the changes should be
+ * undone without another attempt.
+ */
 bool trial_start_begin(const struct agent_observer *observer);
 
-/* Call this after a start has failed. Returns true if observer->failure shows
- * that the changes are not the cause. */
+/*
+ * Must be called after a start has failed. Returns true if observer->failure
+ * shows that the latest changes of gaussha set are not the cause.
+ */
 bool trial_start_has_other_cause(const struct agent_observer *observer);
 
 /*
- * Records that the server has died or hangs. This counts against the changes
- * unless its log shows another cause. With is_final, the changes get no second
- * attempt.
+ * Records that the server has died or hangs. The latest changes of gaussha set
+ * are blamed for that, unless the server's log shows another cause. With
+ * is_final, they get no second attempt.
  */
 void trial_start_count_failure(
     const struct agent_observer *observer, bool is_final);
 
 /*
- * Writes the values from before the changes. Returns false if there are none.
+ * Reverts the untried changes of gaussha set in postgresql.conf. Returns false
+ * if there are none.
  */
 bool trial_start_undo(const struct agent_observer *observer);
 
 /*
- * Writes the changes back if they are undone, and forgets those with which the
- * server has run long enough. pid is that of a server that is up, or 0 if none
- * runs.
+ * Writes the changes that trial_start_undo() has reverted back to
+ * postgresql.conf, and stops watching those with which the server has run long
+ * enough. pid is that of a server that is up, or 0 if none runs.
  */
 void trial_start_update(const struct agent_observer *observer, pid_t pid);
 

@@ -12,9 +12,9 @@
 #define FILE_MAX (OPENGAUSS_NPARAMS * CONF_TEXT_ASSIGNMENT_MAX)
 
 /*
- * These parameters are never stored, because they describe the data. A node
- * that was off may have an outdated value, with which it would start the wrong
- * data or the wrong programs.
+ * The last valid values of these parameters are never stored, because they
+ * describe the present data. A node that was off may have an outdated value,
+ * with which it would start the wrong data or the wrong programs.
  */
 #define NEVER_STORED "restored upgrade"
 

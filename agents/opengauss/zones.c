@@ -15,8 +15,8 @@
 #define ATTRIBUTE "zone"
 #define FRESH_S   60
 /*
- * A missing attribute is read again sooner, because an administrator may be
- * about to set it.
+ * If the node has no attribute "zone", it is read again after this time instead
+ * of FRESH_S, because an administrator may be about to set it.
  */
 #define MISSING_S 5
 #define QUERY_MS  2000

@@ -39,8 +39,11 @@ link_of(const struct vip_facts *facts)
 		   : NULL;
 }
 
-/* Returns the time at which the last round of probes must start, to finish
- * before the deadline. */
+/*
+ * Returns the latest time at which a round of ARP or neighbour probes may
+ * start: within probe_patience_s, and early enough to finish before the
+ * deadline.
+ */
 static struct moment
 last_probe_time(const struct vip_params *params, const struct call *call)
 {

@@ -21,13 +21,26 @@
 #include "ocf/agent.h"
 
 enum {
-	LOCK_MS = 300, /* an announcement takes much less */
 	/*
-	 * The longest time for resetting connections, which delays the removal.
+	 * The longest wait for the address's lock; an announcement holds it
+	 * much less long.
+	 */
+	LOCK_MS = 300,
+	/*
+	 * The longest time that is spent resetting connections, because that
+	 * delays the address's removal.
 	 */
 	RESET_MS = 2000,
-	ROUNDS = 4,            /* each removes up to HOLDERS_MAX addresses */
-	CHECKPOINT_SHARE = 50, /* percentage of the remaining time */
+	/*
+	 * Attempts to remove the address, each from up to HOLDERS_MAX
+	 * interfaces.
+	 */
+	ROUNDS = 4,
+	/*
+	 * The percentage of the remaining time to wait for the primary's
+	 * checkpoint.
+	 */
+	CHECKPOINT_SHARE = 50,
 };
 
 /* Resets all TCP connections of the address. warn: log a warning if the kernel
@@ -143,8 +156,10 @@ reset_while_here(struct nlmsg_socket *netlink, const struct vip_facts *facts)
 	reset_connections(&facts->target, netlink->deadline, true);
 }
 
-/* Starts the process that refuses clients which still connect to the removed
- * address. If that fails, they only wait longer. */
+/*
+ * Starts the process that refuses clients which still connect to the removed
+ * address. If that fails, those clients only wait longer for their timeout.
+ */
 static void
 refuse_late_clients(
     const struct client_reset *reset, const char *text, int lock_fd)
@@ -157,8 +172,11 @@ refuse_late_clients(
 		    text, why.text);
 }
 
-/* Starts to listen before the host stops accepting connections, because clients
- * reconnect within a fraction of a millisecond after a reset. */
+/*
+ * Opens the packet sockets that catch clients of the address. This must precede
+ * the reset of their connections, because clients reconnect within a fraction
+ * of a millisecond.
+ */
 static void
 listen_for_latecomers(struct client_reset *reset, const struct vip_facts *facts)
 {
@@ -201,9 +219,11 @@ release_address(const struct vip_params *params, struct vip_facts *facts,
 	return gone;
 }
 
-/* Keeps the address until the primary has finished a checkpoint, so that its
- * stop takes less time: Pacemaker removes the address before it stops the
- * primary, and clients wait from then on. */
+/*
+ * Keeps the address until the primary has finished a checkpoint, so that the
+ * primary's stop takes less time: Pacemaker removes the address before it stops
+ * the primary, and clients wait from then on.
+ */
 static void
 serve_until_checkpoint(const struct vip_params *params,
     const struct vip_facts *facts, struct moment deadline)

@@ -29,11 +29,15 @@ action_monitor(const void *params, const struct call *call, struct why *why)
 	return decide_health_status(verdict);
 }
 
-#define LEVEL_HOST    10 /* below this level, the host must not be checked */
-#define LEVEL_NETWORK 20 /* also probe the network */
+/* Below this OCF_CHECK_LEVEL, validate-all does not check the host. */
+#define LEVEL_HOST 10
+/* From this OCF_CHECK_LEVEL on, validate-all also probes the network. */
+#define LEVEL_NETWORK 20
 
-/* Decides whether this host could take the address, and probes the network if
- * requested. If that fails, no conflict is known. */
+/*
+ * Decides whether this host could take the address, and probes the network if
+ * requested. If the probes cannot be sent, no conflict is reported.
+ */
 static enum acquire_verdict
 judge_acquisition(struct vip_facts *facts, const struct vip_params *params,
     const struct link *link, const struct call *call, struct why *why)

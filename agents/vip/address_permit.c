@@ -32,8 +32,10 @@ is_none(const char *database)
 	return strcmp(database, "none") == 0;
 }
 
-/* True if the keeper is only absent for a moment: its registration files still
- * exist. */
+/*
+ * Returns true if a database is registered with the keeper on this node. A
+ * keeper that does not reply is then assumed to be absent only for a moment.
+ */
 static bool
 has_registration(void)
 {
@@ -65,8 +67,11 @@ fill_request(struct request *request, uint32_t kind, const char *address,
 		    database);
 }
 
-/* Adds the time at which the other node was last fenced to the next request. If
- * a power switch has fenced it, the keeper need not wait any longer. */
+/*
+ * If the keeper is waiting for another node that may still have the address,
+ * adds the time at which that node was last fenced to the next request. After a
+ * fencing by a power switch, the keeper need not wait any longer.
+ */
 static void
 read_fencing_history(const struct answer *answer, struct request *request,
     struct moment *read_at, struct moment deadline)

@@ -17,8 +17,8 @@
 struct why;
 
 /*
- * Waits for the permission until the deadline. Returns false with the reason if
- * there is none.
+ * Waits until the keeper permits this node to add the address. Returns false
+ * with the reason if it refuses, or at the deadline.
  *
  * database is the name of the database that the address belongs to. "auto"
  * means the database on this node, if there is one. "none" is for an address
@@ -31,9 +31,9 @@ bool address_permit_acquire(const char *address, const char *database,
     struct moment deadline, bool *ret_is_vacated, struct why *why);
 
 /*
- * Another machine answers for the address. Asks all keepers. If a node has the
- * address by mistake, its keeper removes it. ret_node is the name of that node
- * while it has the address, or "".
+ * Reports to the keepers that another machine answers for the address. If a
+ * cluster node has the address by mistake, its keeper removes it. ret_node gets
+ * the name of that node while it still has the address, or "".
  */
 void address_permit_contest(const char *address, const char *database,
     struct moment deadline, char ret_node[NODE_NAME_MAX]);
@@ -42,7 +42,7 @@ void address_permit_contest(const char *address, const char *database,
 void address_permit_await_checkpoint(
     const char *database, struct moment deadline);
 
-/* Reports that the address was removed. The result does not matter. */
+/* Reports to the keeper that the address was removed. Errors are ignored. */
 void address_permit_left(
     const char *address, const char *database, struct moment deadline);
 

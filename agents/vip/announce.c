@@ -16,7 +16,7 @@
 
 #define LOCK_MS  100
 #define SPARE_MS 1000
-/* Listing the neighbours normally takes microseconds. */
+/* Timeout for listing the neighbours, which normally takes microseconds. */
 #define NEIGHBOURS_MS 100
 
 static bool
@@ -80,8 +80,11 @@ struct round {
 	bool is_router, has_asked;
 };
 
-/* Broadcasts a normal ARP request from the address, from which all neighbours
- * learn its location. A single one is enough, whatever its target is. */
+/*
+ * Broadcasts a normal ARP request with the virtual IP as its sender, from which
+ * all neighbours learn the address's location. One request per announcement is
+ * enough, whatever its target is.
+ */
 static void
 ask_once(struct round *round, const struct ip *wanted)
 {
@@ -170,7 +173,10 @@ announce_if_here(
 	enum address_lock lock = background_lock_address(ip, until, &fd);
 	bool here = observe_is_here(link, ip, end);
 
-	/* The process that holds the lock may be removing the address. */
+	/*
+	 * Skip the announcement if another process holds the address's lock: it
+	 * may be removing the address.
+	 */
 	if (here && lock != ADDRESS_LOCK_BUSY)
 		(void)announce_once(link, ip, NULL);
 	background_unlock_address(fd);

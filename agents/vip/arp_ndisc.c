@@ -173,7 +173,11 @@ begin_message(struct ndisc_message *message, uint8_t type,
 	memcpy(message->target, target->bytes, 16);
 }
 
-/* size includes an option that is already in bytes. */
+/*
+ * Copies the message to the start of bytes, with its checksum. size is the
+ * whole packet's length, including any option that the caller has already put
+ * into bytes.
+ */
 static void
 finish_message(struct ndisc_message *message, uint8_t *bytes, size_t size)
 {
@@ -320,7 +324,10 @@ ndisc_contests(const struct ndisc *ndisc, const struct link *own,
 	if (!ip_equal(&ndisc->target, ip) ||
 	    memcmp(from, own->mac, NDISC_MAC) == 0)
 		return false;
-	/* A solicitation with a source address only looks for the holder. */
+	/*
+	 * A solicitation with a source address is not a conflict: its sender
+	 * only looks for the machine that has ip.
+	 */
 	return !ndisc->is_solicitation ||
 	       ip_equal(&ndisc->source, &unspecified6);
 }

@@ -35,8 +35,8 @@ size_t arp_build_announcement(const struct link *link, const struct ip *ip,
 
 /*
  * ARP packets for a single neighbour: an unsolicited reply, and a normal
- * request. Networks that drop gratuitous ARP forward them. Receivers that know
- * ip update their caches (RFC 826).
+ * request. They pass even through networks that drop gratuitous ARP. Receivers
+ * that know ip update their caches (RFC 826).
  */
 size_t arp_build_answer(const struct link *link, const struct ip *ip,
     const uint8_t *to_mac, const struct ip *to,
@@ -95,8 +95,10 @@ size_t ndisc_build_announcement(const struct link *link, const struct ip *ip,
 size_t ndisc_build_answer(const struct link *link, const struct ip *ip,
     bool is_router, const struct ip *to, uint8_t ret_bytes[NDISC_BYTES_MAX]);
 
-/* A solicitation from ip to such a neighbour. It updates the neighbour's cache
- * (RFC 4861, 7.2.3) even if unsolicited advertisements are dropped. */
+/*
+ * A solicitation from ip to a single neighbour. It updates the neighbour's
+ * cache (RFC 4861, 7.2.3) even if unsolicited advertisements are dropped.
+ */
 size_t ndisc_build_question(const struct link *link, const struct ip *ip,
     const struct ip *to, uint8_t ret_bytes[NDISC_BYTES_MAX]);
 

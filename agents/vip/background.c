@@ -57,7 +57,7 @@ background_create_lock(const struct ip *ip)
 		close(fd);
 }
 
-/* flock() has no timeout, so poll. */
+/* Polls for the lock, because flock() has no timeout. */
 static enum address_lock
 lock(int fd, struct moment until)
 {
@@ -95,7 +95,10 @@ background_unlock_address(int fd)
 
 #define KILL_POLL_MS 1
 
-/* UNKNOWN: a process in another pid namespace. */
+/*
+ * Results of find_holder() other than a pid. UNKNOWN is a process in another
+ * pid namespace.
+ */
 enum { NO_PROCESS = 0, UNKNOWN = -1 };
 
 static pid_t

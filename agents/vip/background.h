@@ -42,13 +42,19 @@ enum address_lock {
 	ADDRESS_LOCK_IMPOSSIBLE, /* no lock file can be created */
 };
 
-/* ret_fd is for background_unlock_address(). The lock is advisory: a caller
- * that does not get it may continue if a longer wait would be worse. */
+/*
+ * Takes the address's lock, and returns its descriptor for
+ * background_unlock_address() in *ret_fd. The lock is advisory: a caller that
+ * does not get it may continue if a longer wait would be worse.
+ */
 enum address_lock background_lock_address(
     const struct ip *ip, struct moment until, int *ret_fd);
 void background_unlock_address(int fd);
 
-/* Only creates the lock file, by which the keeper recognizes a virtual IP. */
+/*
+ * Creates the address's lock file without locking it. The keeper recognizes a
+ * virtual IP by that file.
+ */
 void background_create_lock(const struct ip *ip);
 
 /*

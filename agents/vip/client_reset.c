@@ -23,7 +23,10 @@ enum { FIN = 0x01, SYN = 0x02, RST = 0x04, ACK = 0x10 };
 
 #define HOPS          64
 #define DONT_FRAGMENT 0x4000
-/* The bits that are set in any fragment of a larger packet. */
+/*
+ * A packet is a fragment if any of these bits is set in its IPv4 fragment
+ * field.
+ */
 #define FRAGMENT 0x3fff
 
 struct segment {
@@ -56,7 +59,8 @@ set_text(struct segment *segment, const uint8_t *at, size_t size, size_t length)
 {
 	segment->tcp = at;
 	segment->length = length;
-	segment->ntcp = size < length ? size : length; /* the rest is padding */
+	/* Any bytes beyond length are padding. */
+	segment->ntcp = size < length ? size : length;
 }
 
 static bool
@@ -196,7 +200,10 @@ client_reset_build(const struct ip *departed, const uint8_t *bytes, size_t size,
 	struct segment segment = { 0 };
 	size_t head;
 
-	/* Resets must not be answered, or this would never end. */
+	/*
+	 * Never answer a reset with a reset, or two hosts would exchange them
+	 * without end.
+	 */
 	if (!parse_segment(departed, bytes, size, &segment) ||
 	    segment.tcp[13] & RST)
 		return 0;
@@ -228,7 +235,10 @@ client_reset_provoke(const struct tcp_connection *connection,
  */
 #define NUDGE_BUFFER_BYTES (32 << 20)
 
-/* The port must be 0, because raw IPv6 sockets use it as the protocol. */
+/*
+ * Converts ip to a socket address. The port stays 0, because raw IPv6 sockets
+ * interpret it as the protocol.
+ */
 static socklen_t
 write_address(
     const struct link *link, const struct ip *ip, struct sockaddr_storage *to)
@@ -248,8 +258,11 @@ write_address(
 	return sizeof(six);
 }
 
-/* The packets include their IP header, so they can be sent without the address.
- * If the host has it, bind() selects the routing rules for that source. */
+/*
+ * The packets include their IP header, so this host can send them even if it
+ * does not have the address ip. If it has, bind() selects the routing rules for
+ * that source.
+ */
 int
 client_reset_open_nudges(const struct link *link, const struct ip *ip)
 {
@@ -318,7 +331,11 @@ enum {
 	LIFETIME_MS = 3000,
 	LIFETIME_S = 4,    /* SIGALRM ends a child that hangs */
 	REGISTER_MS = 200, /* time to kill the previous process */
-	NUDGE_MS = 700,    /* clients reply within half a second */
+	/*
+	 * Time between two packets that prompt a client; clients reply within
+	 * half a second.
+	 */
+	NUDGE_MS = 700,
 };
 
 static bool
@@ -345,7 +362,8 @@ client_reset_listen(
 		const struct link *link = &facts->holders[i].link;
 
 		/*
-		 * Without hardware addresses, resets cannot be sent this way.
+		 * Skip an interface without hardware addresses: a reset is sent
+		 * to the hardware address that the segment came from.
 		 */
 		if (!link->resolves)
 			continue;
@@ -380,8 +398,9 @@ is_away(const struct ip *ip, struct moment end)
 
 /*
  * Returns true if this host still does not have the address. The kernel reports
- * a new address before it accepts packets for it, so the kernel has not
- * accepted any packet that arrived before this check.
+ * a new address before it accepts packets for it. So a packet that arrived
+ * before this check belongs to no new connection, and may be answered with a
+ * reset.
  */
 static bool
 is_address_still_absent(
@@ -438,8 +457,10 @@ answer_segment(struct reset_listener *listener, struct nlmsg_socket *events,
 		return true;
 	if (!is_address_still_absent(events, ip, end))
 		return false;
-	/* Sends it to the hardware address that the segment came from, either
-	 * the client or a router. */
+	/*
+	 * Send the reset to the hardware address that the segment came from,
+	 * either the client's or a router's.
+	 */
 	(void)packet_send(
 	    &listener->segments, frame.from, frame.nmac, bytes, size, NULL);
 	return true;
@@ -466,7 +487,10 @@ wait_for_event(struct client_reset *reset, struct nlmsg_socket *events,
 	return left > 0 && poll(fds, nfds, (int)left) > 0;
 }
 
-/* Returns false when the process must stop. */
+/*
+ * Handles the packets that have arrived on each interface. Returns false if
+ * this or another host has the address again, so that the process must stop.
+ */
 static bool
 answer_all(
     struct client_reset *reset, struct nlmsg_socket *events, struct moment end)

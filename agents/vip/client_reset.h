@@ -26,18 +26,18 @@ struct ip;
 struct why;
 
 /*
- * Two pure functions build the segments: the reset with which a host without a
- * connection answers (RFC 9293, 3.10.7.1), and a segment that makes a client
- * send one.
+ * The functions below build two kinds of TCP segment: the reset with which a
+ * host without a connection answers (RFC 9293, 3.10.7.1), and a segment that
+ * makes a client send a packet.
  */
 
 #define TCP_RESET_BYTES_MAX 60 /* IPv6 header 40, TCP header 20 */
 
 /*
- * bytes is a TCP segment for the address `departed`, starting with its IP
- * header; its end may be truncated. Writes the reset including its IP header,
- * and returns its size. Returns 0 if the segment needs no reset or is
- * incomplete.
+ * Builds the reset that answers a TCP segment for the address `departed`. bytes
+ * is that segment, starting with its IP header; its end may be truncated.
+ * Returns the size of the reset including its IP header, or 0 if the segment
+ * needs no reset or is incomplete.
  */
 size_t client_reset_build(const struct ip *departed, const uint8_t *bytes,
     size_t size, uint8_t ret_bytes[TCP_RESET_BYTES_MAX]);
@@ -68,13 +68,16 @@ size_t client_reset_provoke(const struct tcp_connection *connection,
 int client_reset_open_nudges(const struct link *link, const struct ip *ip);
 
 /*
- * Sends a packet of client_reset_provoke() by this host's routes. link is the
- * interface of link-local clients.
+ * Sends the packet that client_reset_provoke() builds to the client, using this
+ * host's routing table. link is the interface for clients with link-local
+ * addresses.
  */
 void client_reset_nudge(int fd, const struct link *link,
     const struct tcp_connection *connection, enum provocation kind);
 
-/* Initialize with { 0 }. */
+/*
+ * The sockets that catch clients of a removed address. Initialize with { 0 }.
+ */
 struct client_reset {
 	struct ip ip;
 	unsigned nlisteners;
@@ -94,10 +97,11 @@ bool client_reset_listen(
     struct client_reset *reset, const struct vip_facts *facts, struct why *why);
 
 /*
- * Must be called after the address was removed. A child process answers all
- * segments since client_reset_listen(). It ends when another machine announces
- * the address, when this host has it again, or after 3 s. lock_fd is the lock
- * file, by which client_reset_end() finds the child. Returns false if the child
+ * Must be called after the address was removed. Starts a child process that
+ * answers with a reset every TCP segment that has arrived since
+ * client_reset_listen(). The child ends when another machine announces the
+ * address, when this host has it again, or after 3 s. lock_fd is the lock file,
+ * by which client_reset_end() finds the child. Returns false if the child
  * cannot be started.
  */
 bool client_reset_begin(
@@ -107,9 +111,9 @@ bool client_reset_begin(
 void client_reset_close(struct client_reset *reset);
 
 /*
- * Ends the child before the address is added to this host again. Returns false
- * if that takes too long. Even then, the child stops answering as soon as the
- * address is there.
+ * Ends the child process of client_reset_begin(), before the address is added
+ * to this host again. Returns false if that takes too long. Even then, the
+ * child stops sending resets as soon as the address is there.
  */
 bool client_reset_end(const struct ip *ip, struct moment until);
 

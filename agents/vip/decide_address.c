@@ -19,7 +19,10 @@ is_better(const struct network *a, const struct network *b)
 	return a->link.index < b->link.index; /* any fixed order */
 }
 
-/* Returns the best network, on interface `index` only, unless that is 0. */
+/*
+ * Returns the best of the networks that contain the address. If index is not 0,
+ * only networks on that interface count.
+ */
 static const struct network *
 best_network(const struct vip_facts *facts, int index)
 {

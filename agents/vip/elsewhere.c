@@ -25,7 +25,10 @@ decide_elsewhere(
 	for (unsigned i = 0; i < nnodes; i++)
 		if (!nodes[i].is_self && !has_failed_recently(&nodes[i], now_s))
 			return true;
-	/* A single node has no alternative. */
+	/*
+	 * In a cluster of one node the primary cannot be moved, so the start's
+	 * own exit code can stand.
+	 */
 	return nnodes < 2;
 }
 

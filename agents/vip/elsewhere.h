@@ -15,12 +15,15 @@
 struct why;
 
 /*
- * If start fails, Pacemaker moves the address, and the primary with it. If no
- * node can have the address, this would stop a healthy primary repeatedly, for
- * nothing.
+ * If the address's start fails, Pacemaker moves the address, and the primary
+ * with it. If no node can have the address, this would stop a healthy primary
+ * repeatedly, for nothing.
  */
 
-/* A failed start on a node counts for this time. */
+/*
+ * For this long after a failed start, a node is assumed to be unable to have
+ * the address.
+ */
 #define ELSEWHERE_S 600
 
 struct elsewhere_node {

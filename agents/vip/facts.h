@@ -36,9 +36,16 @@ struct link {
 struct holder {
 	struct link link;
 	unsigned prefix;
-	bool tentative;  /* IPv6: not yet usable */
-	bool dad_failed; /* IPv6: the kernel found another holder */
-	/* IPv4: secondary addresses, which the kernel removes with this one. */
+	bool tentative; /* IPv6: not yet usable */
+	/*
+	 * IPv6: duplicate address detection found the address on another
+	 * machine.
+	 */
+	bool dad_failed;
+	/*
+	 * IPv4: the number of secondary addresses that the kernel would remove
+	 * together with this one.
+	 */
 	unsigned nfollowers;
 };
 
@@ -47,7 +54,10 @@ struct network {
 	struct link link;
 	unsigned prefix;
 	uint32_t metric; /* of its route; lower is better */
-	/* Known from another address of this host, otherwise from a route. */
+	/*
+	 * True if the network is known from another address of this host; false
+	 * if only from a route.
+	 */
 	bool by_address;
 };
 
@@ -68,7 +78,9 @@ struct vip_facts {
 	char prober_mac[MAC_MAX * 3];
 	/* Interface of this host with that hardware address, or "". */
 	char prober_nic[NIC_NAME_MAX];
-	/* Cluster node that reports the address, or "". */
+	/*
+	 * The cluster node whose keeper reports that it has the address, or "".
+	 */
 	char prober_node[NODE_NAME_MAX];
 	struct why fencing; /* the result of fencing that node, or "" */
 };

@@ -18,13 +18,16 @@
 
 #define LIST_TRIES 5
 
-/* The flags in ifaddrmsg have only 8 bits, so IFA_FLAGS is used. */
+/*
+ * Reads an address's flags. The caller prefers IFA_FLAGS, because the flags in
+ * ifaddrmsg have only 8 bits.
+ */
 static void
 read_flags(uint32_t flags, struct netlink_address *address)
 {
 	address->tentative = flags & IFA_F_TENTATIVE;
 	address->dad_failed = flags & IFA_F_DADFAILED;
-	/* For IPv6, this bit means "temporary". */
+	/* For IPv6, the bit of IFA_F_SECONDARY means "temporary" instead. */
 	address->secondary =
 	    address->ip.family == AF_INET && flags & IFA_F_SECONDARY;
 }
@@ -134,7 +137,9 @@ netlink_parse_route(
 		else if (attr.type == RTA_GATEWAY || attr.type == RTA_VIA)
 			has_gateway = true;
 	}
-	/* A default route has no destination. */
+	/*
+	 * Skip a default route, which has no destination, and invalid values.
+	 */
 	if (route.network.family == 0 || index > INT32_MAX ||
 	    head.rtm_dst_len > ip_bits(&route.network))
 		return false;
@@ -149,7 +154,7 @@ netlink_parse_route(
 	return true;
 }
 
-/* States without a usable hardware address. */
+/* The states of a neighbour entry that has no usable hardware address. */
 #define NOWHERE (NUD_INCOMPLETE | NUD_FAILED | NUD_NOARP)
 
 bool
@@ -322,7 +327,10 @@ netlink_link_by_name(
 	struct ifinfomsg head = { .ifi_family = AF_UNSPEC };
 	struct nlmsg_request request;
 	size_t size = strlen(name) + 1;
-	/* A name that is too long can only be an alternative name. */
+	/*
+	 * A name that is too long for IFLA_IFNAME can only be an interface's
+	 * alternative name.
+	 */
 	uint16_t type = size <= NIC_NAME_MAX ? IFLA_IFNAME : IFLA_ALT_IFNAME;
 	int result;
 
@@ -381,9 +389,9 @@ add_details6(struct nlmsg_request *request)
 {
 	uint32_t flags = IFA_F_NODAD;
 	/*
-	 * Deprecated addresses are not used as source addresses. Otherwise
-	 * replication connections of this host would break when the address is
-	 * removed.
+	 * Mark the address as deprecated, so that the kernel does not choose it
+	 * as a source address. Otherwise replication connections of this host
+	 * would break when the address is removed.
 	 */
 	struct ifa_cacheinfo lifetime = { .ifa_prefered = 0,
 		.ifa_valid = UINT32_MAX };

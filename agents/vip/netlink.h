@@ -22,8 +22,10 @@ struct why;
 struct netlink_address {
 	int index; /* of the interface */
 	struct ip ip;
-	/* defines the network with prefix: equal to ip, or the peer's address
-	 * on a point-to-point link */
+	/*
+	 * Together with prefix, this address defines the network. It equals ip,
+	 * except on a point-to-point link, where it is the peer's address.
+	 */
 	struct ip network;
 	unsigned prefix;
 	bool tentative, dad_failed;
@@ -37,8 +39,12 @@ struct netlink_route {
 	struct ip network;
 	unsigned prefix;
 	uint32_t metric;
-	bool on_link;   /* unicast, main table, no gateway */
-	bool by_kernel; /* created with an address, and removed with it */
+	bool on_link; /* unicast, main table, no gateway */
+	/*
+	 * The kernel created the route for an address, and removes it with that
+	 * address.
+	 */
+	bool by_kernel;
 };
 
 /* An entry of the ARP or neighbour cache. */
@@ -57,7 +63,10 @@ bool netlink_parse_route(
 bool netlink_parse_neighbour(
     const void *body, size_t size, struct netlink_neighbour *ret_neighbour);
 
-/* deadline applies to all following calls that use the socket. */
+/*
+ * Opens an rtnetlink socket. deadline applies to all following calls that use
+ * it.
+ */
 bool netlink_open(
     struct nlmsg_socket *socket, struct moment deadline, struct why *why);
 

@@ -21,7 +21,11 @@ static void
 note_holder(struct vip_facts *facts, const struct netlink_address *address)
 {
 	if (facts->nholders == HOLDERS_MAX)
-		return; /* enough to detect a problem */
+		/*
+		 * HOLDERS_MAX entries are enough to detect that the address is
+		 * misplaced.
+		 */
+		return;
 	facts->holders[facts->nholders++] = (struct holder){
 		.link.index = address->index,
 		.prefix = address->prefix,
@@ -30,7 +34,11 @@ note_holder(struct vip_facts *facts, const struct netlink_address *address)
 	};
 }
 
-/* The kernel lists the first address of a network before its secondary ones. */
+/*
+ * Counts a secondary address that the kernel would remove together with the
+ * virtual IP. The kernel lists the first address of a network before its
+ * secondary ones, so the virtual IP is already in holders.
+ */
 static void
 count_follower(struct vip_facts *facts, const struct netlink_address *address)
 {
@@ -94,9 +102,10 @@ forget_addresses(void *context)
 }
 
 /*
- * A route that the kernel created with an address only provides the metric of
- * that network. The route of the address we look for must not add a network, or
- * the present location would always seem correct.
+ * Records a route to a network that contains the virtual IP. A route that the
+ * kernel created for an address only provides the metric of a known network. It
+ * must not add a network: it may be the virtual IP's own route, and its present
+ * location would then always seem correct.
  */
 static void
 visit_route(const struct netlink_route *route, void *context)

@@ -13,11 +13,15 @@
 #include "lib/nlmsg.h"
 #include "lib/sock_diag.h"
 
-/* Linux replies to an unexpected SYN at most every 500 ms. Each later round
- * begins at twice the time of the one before. */
+/*
+ * The time between the first two rounds of packets that prompt old clients;
+ * Linux replies to an unexpected SYN at most every 500 ms. Each later round
+ * begins at twice the time of the one before.
+ */
 #define SECOND_ROUND_MS 600
-#define LAST_ROUND_MS   (4 * SECOND_ROUND_MS) /* at the earliest */
-#define SPARE_MS        5000
+/* The rounds continue at least until this time. */
+#define LAST_ROUND_MS (4 * SECOND_ROUND_MS)
+#define SPARE_MS      5000
 
 struct old_connections {
 	struct tcp_list list;

@@ -20,10 +20,11 @@ struct link;
 struct why;
 
 /*
- * Starts a child process if the former holder's connections are known. The
- * child repeats its packets until the announcements are over, after
- * announce_ms, because a client's reply reaches this host only after an
- * announcement. It ends if the address is removed.
+ * Starts a child process that ends the clients' connections to the address's
+ * former holder, if they are known. The child repeats its packets until the
+ * announcements are over, after announce_ms, because a client's reply reaches
+ * this host only after an announcement. The child exits if the address is
+ * removed.
  */
 bool old_connections_end(const struct link *link, const struct ip *ip,
     unsigned announce_ms, struct why *why);

@@ -24,7 +24,10 @@ union packet_address {
 	uint8_t bytes[offsetof(struct sockaddr_ll, sll_addr) + 32];
 };
 
-/* How many bytes of a frame the filter passes. */
+/*
+ * How many bytes of a frame a socket filter passes: all of them, or as many as
+ * fit into struct packet_frame.
+ */
 #define WHOLE UINT32_MAX
 #define HEADS sizeof(((struct packet_frame *)NULL)->bytes)
 
@@ -79,7 +82,10 @@ write_conditions(const struct ip *ip, struct condition *conditions)
 	return n;
 }
 
-/* Each condition becomes a load and a jump to the end if it does not match. */
+/*
+ * Attaches a socket filter that passes only TCP segments for ip. Each condition
+ * becomes a load, and a jump to the final "drop" if the value does not match.
+ */
 static bool
 filter_segments(int fd, const struct ip *ip)
 {
@@ -113,8 +119,10 @@ filter_ndisc(int fd)
 		   sizeof(filter)) == 0;
 }
 
-/* With protocol 0, the socket receives nothing until bind_socket() binds it,
- * when the filter is set. */
+/*
+ * Opens the socket with protocol 0, so that it receives nothing until the
+ * filter is attached and bind_socket() has bound it.
+ */
 static bool
 open_socket(struct packet *packet, const struct link *link, uint16_t protocol)
 {

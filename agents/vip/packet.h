@@ -30,17 +30,22 @@ struct packet_frame {
 	uint8_t bytes[256]; /* longer frames are truncated */
 };
 
-/* Receives ARP for AF_INET and neighbour discovery for AF_INET6. */
+/*
+ * Opens a packet socket that receives ARP for AF_INET, or neighbour discovery
+ * for AF_INET6.
+ */
 bool packet_open(struct packet *packet, const struct link *link, int family,
     struct why *why);
 
-/* Receives TCP segments for ip that are sent to the interface's hardware
- * address, even if this host does not have ip. */
+/*
+ * Opens a packet socket that receives the TCP segments for ip that are sent to
+ * the interface's hardware address, even if this host does not have ip.
+ */
 bool packet_open_segments(struct packet *packet, const struct link *link,
     const struct ip *ip, struct why *why);
 void packet_close(struct packet *packet);
 
-/* Also receives packets for this multicast address. */
+/* Makes the socket also receive packets for this multicast address. */
 bool packet_join(
     struct packet *packet, const uint8_t *group_mac, struct why *why);
 

@@ -23,7 +23,10 @@ parse_length(const char *text)
 	return length <= 128 ? length : 0;
 }
 
-/* 255.255.255.0 returns 24. Returns 0 if the mask is not contiguous. */
+/*
+ * Returns the prefix length of a netmask, such as 24 for 255.255.255.0, or 0 if
+ * the mask is not contiguous.
+ */
 static unsigned
 length_of_mask(const struct ip *mask)
 {

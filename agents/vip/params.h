@@ -34,8 +34,10 @@ struct target {
 bool params_parse_target(const struct vip_params *params,
     struct target *ret_target, struct why *why);
 
-/* Only parses the address, for actions that do not depend on its location.
- * Fails only if ip has not passed the check in its row. */
+/*
+ * Parses only the address, for actions that do not depend on its interface or
+ * prefix. Cannot fail if the parameter ip has passed params_validate_ip().
+ */
 bool params_parse_ip(const struct vip_params *params, struct target *ret_target,
     struct why *why);
 
@@ -52,7 +54,7 @@ struct vip_params {
 	const char *nic;          /* "": chosen automatically */
 	const char *iflabel;      /* "": none */
 	unsigned probe_tries;     /* 0: no probe */
-	unsigned probe_wait_ms;   /* after each probe */
+	unsigned probe_wait_ms;   /* how long to wait after each probe */
 	unsigned probe_patience_s;
 	unsigned announcements;
 	unsigned announce_interval_ms;

@@ -15,7 +15,7 @@
 #include "lib/why.h"
 
 #define SECTION      "quorum.device." CONFIG_MODEL "."
-#define TIMEOUT_MS   10000 /* corosync's own defaults */
+#define TIMEOUT_MS   10000 /* corosync's defaults for a quorum device */
 #define SYNC_MS      30000
 #define ENTRIES_MAX  64 /* entries in the nodelist, empty ones included */
 #define RESOLVED_MAX (CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX)
@@ -78,8 +78,10 @@ cmap_config_close(struct cmap_config *cmap)
 	free(cmap);
 }
 
-/* Gets a node's addresses from corosync's configuration service, which is right
- * only about the node's first link. */
+/*
+ * Gets a node's addresses from corosync's configuration service. Only the
+ * address of the first link is reliable.
+ */
 static void
 ask_addresses(const struct cmap_config *cmap, uint32_t id,
     struct address ret_reported[CONFIG_ADDRESSES_MAX])
@@ -267,7 +269,10 @@ cmap_config_read(
 	ret_config->has_device = strcmp(model, CONFIG_MODEL) == 0;
 	if (!read_nodes(cmap, ret_config, why))
 		return false;
-	/* Without quorum.device.votes, votequorum uses this value too. */
+	/*
+	 * If quorum.device.votes is not set, votequorum also assumes nnodes -
+	 * 1.
+	 */
 	ret_config->device_votes = corosync_map_number(
 	    cmap->cmap, ret_config->nnodes - 1, "quorum.device.votes");
 	read_section(cmap, ret_config);

@@ -35,8 +35,8 @@ struct address link_address_of(const struct sockaddr_storage *at);
  * Determines a link's address without a name server. text is the link's
  * ringX_addr. reported is the address that corosync's configuration service
  * returns for the link, with family 0 if none. That service reports all
- * addresses in the family of the node's first link, so it is right about the
- * first link only. Returns false if the name must be resolved.
+ * addresses in the family of the node's first link, so only its answer for the
+ * first link is reliable. Returns false if the name must be resolved.
  */
 bool link_address_read(const char *text, bool is_first,
     const struct address *reported, struct address *ret_address);
@@ -76,13 +76,16 @@ struct config {
 	struct config_node nodes[CONFIG_NODES_MAX];
 	unsigned nrows; /* the options in the device's section "gateway" */
 	struct config_row rows[CONFIG_ROWS_MAX];
-	/* The first option that is set and lets less than a majority act:
-	 * two_node, last_man_standing, ...; "" if none is. */
+	/*
+	 * The name of the first option that is set and gives quorum to less
+	 * than a majority, such as two_node; "" if there is none.
+	 */
 	char not_exclusive[CONFIG_NAME_MAX];
 	bool waits_for_all;
 	unsigned timeout_ms, sync_timeout_ms; /* of the quorum device */
-	unsigned tolerance_s;                 /* fencing/tolerance.h; 0: none */
-	char key_file[CONFIG_VALUE_MAX];      /* "": corosync's default */
+	/* The tolerance (fencing/tolerance.h); 0: there is none. */
+	unsigned tolerance_s;
+	char key_file[CONFIG_VALUE_MAX]; /* "": corosync's default */
 };
 
 /* Returns the index in nodes[] of the node with this id, or CONFIG_NODES_MAX if

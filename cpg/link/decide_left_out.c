@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/link/decide_left_out.h"
 
-/* By how many seconds the list of one node must have had a primary for longer,
- * to win against the other node's list. LONGER_S applies to stopping this node,
- * SURELY_S to continuing. They differ because the two nodes' measurements may
- * differ by two seconds: in doubt both nodes stop instead of neither. */
+/*
+ * Margins for comparing how long two clusters have had a primary. This node
+ * stops if the other cluster leads by more than LONGER_S, and continues if its
+ * own leads by more than SURELY_S. The margins differ because the two nodes'
+ * measurements may differ by two seconds: in doubt both nodes stop instead of
+ * neither.
+ */
 #define LONGER_S 10
 #define SURELY_S 12
 
-#define CLOCK_RESET_S 3600 /* a clock set back by less was only corrected */
+/* A clock that went back by less than this was corrected, not reset. */
+#define CLOCK_RESET_S 3600
 #define AGE_MAX_S     1000000000
 
 unsigned
@@ -55,7 +59,8 @@ decide_left_out(const struct left_out_facts *facts)
 	return facts->self > facts->other;
 }
 
-#define BREAK_MS 60000 /* a longer time without a primary ends the period */
+/* After this long without a primary, the service time restarts at zero. */
+#define BREAK_MS 60000
 
 void
 link_service_set_nodes(
@@ -91,8 +96,10 @@ link_service_note_primary(
 	time->primary = node;
 }
 
-/* Compares whole seconds. With fractions the value would grow each time that
- * two nodes send it to each other. */
+/*
+ * Compares whole seconds. With fractions, the service time would grow each time
+ * that two nodes exchange it.
+ */
 void
 link_service_learn(
     struct service_time *time, unsigned seconds, struct moment now)

@@ -20,25 +20,31 @@
 /* Describes this node, and the other node from which a message was received. */
 struct left_out_facts {
 	/*
-	 * The message is proven to be recent. A recorded message from before
-	 * this node was added must not stop its database (link_message.h).
+	 * The message is proven to be recent. A replayed message from before
+	 * this node was added must not stop this node's database
+	 * (link_message.h).
 	 */
 	bool is_fresh;
 	bool has_it; /* this node's list contains the other node */
 	bool has_us; /* the other node's list contains this node */
 	uint32_t self, other;
-	/* For how many seconds each of the two lists has had a primary without
-	 * interruption, accurate to one second. */
+	/*
+	 * For how many seconds this node's cluster and the other node's have
+	 * each had a primary without interruption, accurate to one second.
+	 */
 	unsigned served_s, other_served_s;
-	/* The other node has stopped serving, so it displaces no node. */
+	/*
+	 * The other node has itself stopped serving, so it cannot make this
+	 * node stop.
+	 */
 	bool is_other_left_out;
 	/*
 	 * The other node's list contains the primary that this node saw last.
 	 */
 	bool has_our_primary;
 	/*
-	 * The other node's release stores removals, but it has none for this
-	 * node.
+	 * The other node's GaussHA version records removed nodes, and it has no
+	 * record of removing this node.
 	 */
 	bool has_other_no_removal;
 	/* The other node has removed this node, but not the other way round. */
@@ -46,23 +52,27 @@ struct left_out_facts {
 };
 
 /*
- * Returns the service time that a node claims against another node. removed_s
- * is the time since it removed that node, and other_removed_s the time since
- * that node removed it; 0: no removal. The age of a removal counts as service
- * time, so the remover wins against any service that began later, whichever
- * side boots first. Mutual removals cancel each other.
+ * Returns the time that a node uses in place of served_s, the time for which
+ * its cluster has had a primary, when it is compared with another node.
+ * removed_s is the time since it removed that node, and other_removed_s the
+ * time since that node removed it; 0: no removal. The time since a removal
+ * counts if it is longer, so the remover wins against any primary that started
+ * later, whichever side boots first. Mutual removals cancel each other.
  */
 unsigned decide_left_out_claim(
     unsigned served_s, unsigned removed_s, unsigned other_removed_s);
 
-/* Returns the age of a removal, at least 1. If the clock has been reset since,
- * the removal counts as older than any service. */
+/*
+ * Returns the seconds since a node was removed, at least 1. If the clock has
+ * been reset since, returns an age that exceeds the time for which any cluster
+ * has had a primary.
+ */
 unsigned decide_left_out_age(int64_t removed_at_s, int64_t now_s);
 
 /*
  * Two nodes have different node lists in corosync.conf. Returns true if this
  * node must stop serving. Normally that is the node that is missing from the
- * other's list. But a node whose list has had a primary for clearly longer
+ * other's list. But a node whose cluster has had a primary for clearly longer
  * continues, because it was removed by mistake. At least one of the two nodes
  * stops, unless each list contains the other node: then a third node is being
  * added or removed, and both continue. If neither list contains the other node,
@@ -75,8 +85,8 @@ bool decide_left_out(const struct left_out_facts *facts);
  * Returns true if this node must stop its database at once instead of when its
  * lease expires: the other cluster has had a primary for longer, so every
  * commit that is still acknowledged here will be lost. Returns false while the
- * list is merely being changed, because then both sides have had a primary for
- * equally long.
+ * node list of one cluster is merely being changed, because then both sides
+ * have had a primary for equally long.
  */
 bool decide_left_out_at_once(const struct left_out_facts *facts);
 
@@ -90,22 +100,28 @@ bool decide_left_out_at_once(const struct left_out_facts *facts);
  */
 
 struct service_time {
-	/* When the first primary of this period was seen, and when the last. */
+	/*
+	 * When a primary was first seen in the present period of service, and
+	 * when one was last seen.
+	 */
 	struct moment since, last;
 	uint32_t primary; /* the primary's node, as last seen; 0: several */
-	unsigned nnodes;  /* of the present list */
+	unsigned nnodes;  /* the length of the present node list */
 	uint32_t nodes[CONFIG_NODES_MAX];
 };
 
 /*
- * Sets the list of nodes. The time starts again if only half of the previous
- * nodes or fewer remain: they had no majority, so they did not continue the old
- * cluster.
+ * Updates the node list from corosync.conf. The service time restarts at zero
+ * if at most half of the previous nodes remain: these had no majority, so they
+ * form a new cluster.
  */
 void link_service_set_nodes(
     struct service_time *time, const struct config *config, struct moment now);
 
-/* Records that there is a primary now, on this node; 0: on several nodes. */
+/*
+ * Records that a primary runs now on `node`. node is 0 if primaries run on
+ * several nodes.
+ */
 void link_service_note_primary(
     struct service_time *time, uint32_t node, struct moment now);
 
@@ -116,15 +132,18 @@ void link_service_note_primary(
 void link_service_learn(
     struct service_time *time, unsigned seconds, struct moment now);
 
-/* Returns the time in seconds; 0 if there is no primary. */
+/*
+ * Returns for how many seconds the cluster has had a primary; 0 if it has none.
+ */
 unsigned link_service_seconds(
     const struct service_time *time, struct moment now);
 
 /*
- * Returns how much of this node's service time counts against the other node.
- * If that node has removed this one and has kept the primary that this node saw
- * last, this node knows of no commit that the other lacks. The time is then at
- * most the other node's, so that this node stops and the primary continues.
+ * Returns the service time to use when this node is compared with the other
+ * node, normally `seconds`. If the other node has removed this one and has kept
+ * the primary that this node saw last, this node knows of no commit that the
+ * other lacks. The result is then at most the other node's time, so that this
+ * node stops and the primary continues.
  */
 unsigned link_service_seconds_against(const struct service_time *time,
     const struct left_out_facts *facts, unsigned seconds);

@@ -124,8 +124,10 @@ lacks_awaited(const struct outside_facts *facts)
 	       (facts->awaited & facts->alive & facts->outside) != 0;
 }
 
-/* Returns the nodes that must remain outside. The others can be in one ring
- * with all nodes inside. */
+/*
+ * Returns the nodes that must remain outside the ring. An excluded node is let
+ * back in if it is alive and has working links to all nodes inside.
+ */
 static uint32_t
 remaining_outside(
     const struct outside_facts *facts, const struct link_reach *reach)
@@ -183,8 +185,9 @@ add_alive(
 }
 
 /*
- * Returns true if all living nodes report on long packets. Releases before
- * 0.6.0 do not, and they ignore blocked paths and awaited nodes.
+ * Returns true if all living nodes report whether their long packets arrive.
+ * GaussHA versions before 0.6.0 do not; they also ignore paths that lose long
+ * packets, and the field awaited.
  */
 static bool
 do_all_report_sizes(const struct heartbeats *heartbeats, uint32_t alive)
@@ -197,8 +200,9 @@ do_all_report_sizes(const struct heartbeats *heartbeats, uint32_t alive)
 }
 
 /*
- * Returns true while any path is still being measured. Until all results are
- * in, the first one may blame the wrong end of the path.
+ * Returns true while any living node is still measuring the MTU of a path.
+ * Until all results are in, the first result may blame the wrong end of the
+ * path.
  */
 static bool
 is_measuring(const struct heartbeats *heartbeats, uint32_t alive)
@@ -213,9 +217,9 @@ is_measuring(const struct heartbeats *heartbeats, uint32_t alive)
 
 /*
  * Counts a link that loses long packets as broken, because it stalls the ring
- * although the token passes. Unlike a dead link it does not split a pair by
- * itself. So the pair is split here, if the quorum device lets one half
- * continue.
+ * although the token passes. Corosync does not split a pair over such a link,
+ * as it would over a dead one. So may_halve is set to split the pair, if the
+ * quorum device lets one half continue.
  */
 static void
 add_blocked(const struct link_watch *watch, struct outside_facts *facts)
@@ -231,8 +235,11 @@ add_blocked(const struct link_watch *watch, struct outside_facts *facts)
 			continue;
 		facts->deaf[i] |= blocked;
 		facts->has_lost_token = true;
-		/* An excluded primary whose paths heal one by one must not
-		 * displace a healthy node. */
+		/*
+		 * Do not prefer a primary that is already kept out of the ring:
+		 * while its paths heal one by one, it must not displace a
+		 * healthy node.
+		 */
 		facts->primaries &=
 		    ~(facts->outside & (blocked | UINT32_C(1) << i));
 		facts->may_halve =
@@ -262,8 +269,11 @@ outside_facts_gather(const struct link_watch *watch, struct moment now,
 		add_alive(heartbeat, i, ret_facts);
 		all_report &= heartbeat->reports_fitness;
 	}
-	/* A node of an older release ignores these facts. All nodes must choose
-	 * the same group, so ignore them here too. */
+	/*
+	 * An older GaussHA version ignores which nodes are unfit or awaited.
+	 * All nodes must choose the same group, so ignore these facts here too
+	 * while such a version runs.
+	 */
 	if (!all_report)
 		ret_facts->unfit = 0;
 	if (!do_all_report_sizes(&watch->heartbeats, ret_facts->alive))

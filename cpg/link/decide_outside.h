@@ -29,10 +29,15 @@ struct outside_facts {
 	unsigned nnodes;
 	unsigned votes[CONFIG_NODES_MAX];
 	uint32_t alive;
-	uint32_t primaries;  /* nodes that run a primary */
-	uint32_t awaited;    /* nodes without which no database is promoted */
-	uint32_t unfit;      /* nodes that could not acknowledge a commit */
-	bool has_lost_token; /* a node has lost the token recently */
+	uint32_t primaries; /* nodes that run a primary */
+	/*
+	 * The absent former primaries without which a database cannot be
+	 * promoted.
+	 */
+	uint32_t awaited;
+	uint32_t unfit; /* nodes that could not acknowledge a commit */
+	/* A node has recently lost Corosync's token. */
+	bool has_lost_token;
 	/* If no group has a majority, half of the votes are enough. */
 	bool may_halve;
 	uint32_t deaf[CONFIG_NODES_MAX];
@@ -43,12 +48,12 @@ struct outside_facts {
 /*
  * Returns the set of nodes to keep out. Among the groups that have a majority
  * of the votes and working links between all members, the best one has a
- * primary, then an awaited node, then the most votes, then the fewest unfit
- * nodes, then the most nodes that are inside already.
+ * primary, then a node of facts->awaited, then the most votes, then the fewest
+ * unfit nodes, then the most nodes that are inside already.
  *
  * A node returns when the links between it and all others work, or when another
- * group becomes the best. No further node is excluded while the ring holds: a
- * broken link does not disturb it if the two nodes are not neighbours in the
+ * group becomes the best. No further node is excluded while the ring is stable:
+ * a broken link does not disturb it if the two nodes are not neighbours in the
  * ring. The exception is an awaited node, for which another one makes room.
  */
 uint32_t decide_outside(const struct outside_facts *facts);

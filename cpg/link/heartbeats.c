@@ -3,9 +3,11 @@
 
 #include <string.h>
 
-/* The epoch of a node grows when its keeper is restarted. After this
- * silence a lower one is accepted as well, because the node's clock may have
- * been set back. */
+/*
+ * A node's status is ignored if its epoch is lower than the last one, because
+ * the epoch grows with each restart of its keeper. After this long a silence it
+ * is accepted, because the node's clock may have been set back.
+ */
 #define FORGET_MS 5000
 /* A node sends this many messages in HEARTBEAT_ALIVE_MS. */
 #define STALL_MESSAGES 5
@@ -49,9 +51,10 @@ is_later(const struct heartbeat_node *node, const struct heartbeat *heartbeat,
 }
 
 /*
- * Returns true if the status follows a gap that no other node has filled by
- * forwarding. Those messages were lost in a stall, not on one link. If this
- * node's socket has overflowed, only the numbers show the gap.
+ * Returns true if the node's previous messages arrived neither directly nor
+ * forwarded by another node. Then the sender or this node has stalled, and no
+ * single link is to blame. If this node's socket has overflowed, only the
+ * message numbers show the gap.
  */
 static bool
 follows_stall(const struct heartbeat_node *node,
@@ -95,15 +98,18 @@ heartbeats_record(struct heartbeats *heartbeats, unsigned index,
 		return;
 	count_direct(node, heartbeat->number);
 	/*
-	 * Take the sizes from the direct message, because an older release may
-	 * have forwarded the same status without them.
+	 * Take the findings about long packets from the direct message, because
+	 * an older GaussHA version may have forwarded the same status without
+	 * them.
 	 */
 	if (heartbeat->number == node->heartbeat.number)
 		node->heartbeat.sizes = heartbeat->sizes;
 }
 
-/* Counts the messages of the node's present epoch that other nodes received,
- * and this node did not, since it last received one. */
+/*
+ * Returns how many of the node's messages have reached other nodes but not this
+ * one, since the last message that arrived here directly.
+ */
 static uint64_t
 count_missed(const struct heartbeat_node *node)
 {

@@ -25,35 +25,53 @@
 
 /* A node's findings about the long packets that it sends (path_probes.h). */
 struct heartbeat_sizes {
-	bool is_reported; /* releases before 0.6.0 neither send nor echo probes
-			   */
-	bool is_stalled;  /* its corosync retransmits without success */
-	uint32_t blocked; /* nodes with which it cannot share a ring */
+	/* False before GaussHA 0.6.0, which neither sends nor echoes probes. */
+	bool is_reported;
+	/* The node's corosync retransmits without success. */
+	bool is_stalled;
+	/*
+	 * The nodes with which it cannot share a ring, because long packets are
+	 * lost.
+	 */
+	uint32_t blocked;
 	uint32_t suspected; /* nodes whose paths are still being measured */
 	uint32_t narrow;    /* nodes to which some path loses long packets */
-	unsigned links; /* the links of those paths; bit i: the i-th address */
-	unsigned limit; /* the longest IP packet that passes all those paths */
+	/*
+	 * The links that lose long packets; bit i is the node's i-th address.
+	 */
+	unsigned links;
+	/* The longest IP packet that passes all of these paths, in bytes. */
+	unsigned limit;
 };
 
 /* The status that a node sends about itself. */
 struct heartbeat {
-	/* Identifies a run of the node's keeper, and grows with each; 0: no
-	 * status yet. */
+	/*
+	 * Identifies a run of the node's keeper, and grows with each restart;
+	 * 0: no status has arrived yet.
+	 */
 	uint64_t epoch;
-	uint64_t number; /* grows with every message of that epoch */
+	/* Grows with every message that this run of the keeper sends. */
+	uint64_t number;
 	bool has_corosync;
 	bool has_primary;
 	bool has_lost_token; /* its corosync lost the token recently */
 	/* For a while, a database on the node has been down or waiting for a
 	 * rebuild, so it could not acknowledge a commit. */
 	bool is_unfit;
-	/* is_unfit is valid; releases before 0.4.7 do not send it. */
+	/* is_unfit is valid; GaussHA versions before 0.4.7 do not send it. */
 	bool reports_fitness;
-	uint32_t deaf;    /* living nodes from which it receives nothing */
-	uint32_t hears;   /* nodes from which it receives all messages */
-	uint32_t outside; /* nodes that it keeps out of the ring */
-	/* At most one node: a former primary, without which no database can be
-	 * promoted.  Releases before 0.6.0 ignore it. */
+	/* The living nodes from which the sender receives nothing. */
+	uint32_t deaf;
+	/* The nodes from which the sender receives all messages. */
+	uint32_t hears;
+	/* The nodes that the sender keeps out of corosync's ring. */
+	uint32_t outside;
+	/*
+	 * A set with at most one node: a former primary, without which a
+	 * database cannot be promoted. GaussHA versions before 0.6.0 ignore
+	 * this field.
+	 */
 	uint32_t awaited;
 	struct heartbeat_sizes sizes;
 };
@@ -61,9 +79,17 @@ struct heartbeat {
 struct heartbeat_node {
 	struct heartbeat heartbeat;
 	struct moment at; /* when this status arrived */
-	uint64_t first;   /* first number seen of this epoch, from any node */
-	uint64_t direct;  /* last one from the node itself; 0: none */
-	unsigned run; /* messages received from the node itself without a gap */
+	/*
+	 * The first message number seen since the node's keeper started or last
+	 * stalled, whether it arrived directly or was forwarded.
+	 */
+	uint64_t first;
+	/*
+	 * The last message number that arrived directly from the node; 0: none.
+	 */
+	uint64_t direct;
+	/* How many messages in a row have arrived directly from the node. */
+	unsigned run;
 };
 
 struct heartbeats {
@@ -71,12 +97,17 @@ struct heartbeats {
 	struct heartbeat_node nodes[CONFIG_NODES_MAX];
 };
 
-/* epoch identifies this run of the keeper. */
+/*
+ * Resets the table of all nodes' statuses. self is this node's index, and epoch
+ * identifies this run of the keeper.
+ */
 void heartbeats_begin(struct heartbeats *heartbeats, unsigned nnodes,
     unsigned self, uint64_t epoch, struct moment now);
 
-/* Stores the status of the node at this index. is_direct: the node itself sent
- * it, no other node forwarded it. */
+/*
+ * Stores the status of the node at this index. is_direct is true if the node
+ * itself sent the status, and false if another node forwarded it.
+ */
 void heartbeats_record(struct heartbeats *heartbeats, unsigned index,
     const struct heartbeat *heartbeat, bool is_direct, struct moment now);
 
@@ -87,10 +118,10 @@ bool heartbeats_is_from_earlier_run(const struct heartbeats *heartbeats,
     unsigned index, const struct heartbeat *heartbeat, struct moment now);
 
 /*
- * Updates the sets of nodes that this node hears and is deaf to. A link works
- * after needed messages in a row were received, and is broken after as many
- * were lost. It never counts as broken for a node in linked, the nodes that
- * corosync reaches, because a firewall may drop only the keepers' messages.
+ * Updates the sets hears and deaf in this node's status. A link works after
+ * `needed` messages in a row were received, and is broken after as many were
+ * lost. linked is the set of nodes that corosync reaches; their links never
+ * count as broken, because a firewall may drop only the keepers' messages.
  */
 void heartbeats_judge(
     struct heartbeats *heartbeats, unsigned needed, uint32_t linked);

@@ -27,8 +27,11 @@ bool left_out_exists(const char *directory);
  * has not removed this node. cluster identifies the cluster. */
 uint32_t left_out_load(const char *directory, uint64_t cluster);
 
-/* by is the node that reported the removal; 0 deletes the file. Returns false
- * with the reason in why if the disk refuses it. */
+/*
+ * Records that the node with the id `by` has reported this node's removal; by
+ * == 0 deletes the record. Returns false with the reason in why if the file
+ * cannot be written.
+ */
 bool left_out_save(
     const char *directory, uint64_t cluster, uint32_t by, struct why *why);
 

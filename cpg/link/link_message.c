@@ -109,7 +109,7 @@ static const struct field identity_fields[] = {
 	{ FIELD_IS_NUMBER(struct link_identity, removed_s, 4) },
 };
 
-/* Writes nothing while all long packets arrive. */
+/* Writes the findings about lost long packets, or nothing if there are none. */
 static void
 put_sizes(struct wire_out *out, const struct heartbeat_sizes *sizes)
 {
@@ -236,8 +236,10 @@ get_heartbeat(struct wire_in *in, struct heartbeat *heartbeat)
 	return block.ok;
 }
 
-/* Reads the lease request and the replies. This block is missing if the sender
- * had neither, and in messages of releases before 0.4.3. */
+/*
+ * Reads the lease request and the replies. This block is missing if the sender
+ * had neither, and in messages of GaussHA versions before 0.4.3.
+ */
 static bool
 get_lease(struct wire_in *in, struct lease_direct_message *lease)
 {
@@ -252,8 +254,7 @@ get_lease(struct wire_in *in, struct lease_direct_message *lease)
 	return block.ok;
 }
 
-/* Reads the nonces, which are missing in messages of releases
- * before 0.5.0. */
+/* Reads the nonces, which GaussHA versions before 0.5.0 do not send. */
 static bool
 get_numbers(struct wire_in *in, struct freshness_numbers *numbers)
 {

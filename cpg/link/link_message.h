@@ -4,7 +4,7 @@
  * without corosync. Each ends with an HMAC-SHA256; only the cluster's nodes
  * have its key. Pure.
  *
- * A later release may append fields to each status, and to the message.
+ * A later GaussHA version may append fields to each status, and to the message.
  */
 #ifndef CPG_LINK_LINK_MESSAGE_H
 #define CPG_LINK_LINK_MESSAGE_H
@@ -28,26 +28,28 @@
 
 #define FRESHNESS_SENDERS_MAX 32
 
-/* The numbers in a message. Both are 0 if the sender has a release before
- * 0.5.0. */
+/*
+ * The nonces that protect a message against replay. Both are 0 if the sender
+ * runs a GaussHA version before 0.5.0.
+ */
 struct freshness_numbers {
 	uint64_t question;
-	/* The question in the message that this one replies to. */
+	/* In a reply, the question of the message that is being answered. */
 	uint64_t answer;
 };
 
-/* Must be zeroed before the first use. */
+/* The state of the replay protection. Must be zeroed before the first use. */
 struct freshness {
 	/* The present and the previous nonce; a reply to either is accepted. */
 	uint64_t question, former;
 	struct moment asked;
-	/* The nodes whose release is known to send nonces, the latest first. */
+	/* The nodes that have sent nonces, the most recent sender first. */
 	uint32_t repliers[FRESHNESS_SENDERS_MAX];
 };
 
 bool link_nonce_is_due(const struct freshness *freshness, struct moment now);
 
-/* Replaces the nonce by random, which must not be 0. */
+/* Makes `random`, which must not be 0, the nonce of the next messages. */
 void link_nonce_renew(
     struct freshness *freshness, uint64_t random, struct moment now);
 
@@ -57,16 +59,16 @@ void link_nonce_note_sender(struct freshness *freshness, uint32_t sender,
     const struct freshness_numbers *numbers);
 
 /*
- * Returns true if the message replies to a question of this node. A message
- * without numbers is accepted if its sender has never sent any: its release
- * cannot.
+ * Returns true if the message repeats a recent nonce of this node, so that it
+ * is not a replay. A message without nonces is accepted if its sender has never
+ * sent any, because that sender runs an older GaussHA version.
  */
 bool link_message_is_fresh(const struct freshness *freshness, uint32_t sender,
     const struct freshness_numbers *numbers);
 
 #define LINK_MESSAGE_BYTES_MAX 1024
 
-/* The sender's identity (cpg/roster.h); zeros before release 0.7.0. */
+/* The sender's identity (cpg/roster.h); all zeros before GaussHA 0.7.0. */
 struct link_identity {
 	uint32_t cluster, installation;
 	bool is_left_out;
@@ -81,7 +83,7 @@ struct link_identity {
 
 struct link_message {
 	uint32_t sender; /* node id */
-	/* Seconds for which the sender's list of nodes has had a primary. */
+	/* For how many seconds the sender's cluster has had a primary. */
 	unsigned served_s;
 	bool is_answer; /* a reply to a node that is not in the sender's list */
 	/* The sender's list of nodes. Bit i of a set means the same node on
@@ -96,12 +98,16 @@ struct link_message {
 	struct link_identity identity;
 };
 
-/* Derives the key of the messages from the content of corosync's key file, so
- * that the secret itself is never used as a key. */
+/*
+ * Derives the messages' HMAC key from the content of corosync's key file, so
+ * that the secret itself is never used as a key.
+ */
 bool link_message_key(
     const void *secret, size_t nsecret, uint8_t ret_key[SHA256_BYTES]);
 
-/* Returns the number of bytes, or 0 if the message does not fit. */
+/*
+ * Encodes and signs the message. Returns its length, or 0 if it does not fit.
+ */
 size_t link_message_put(const struct link_message *message,
     const uint8_t key[SHA256_BYTES], uint8_t ret_bytes[LINK_MESSAGE_BYTES_MAX]);
 

@@ -25,7 +25,7 @@
  * not answer.
  */
 
-/* Must be zeroed before the first use. */
+/* The child's connections to corosync. Must be zeroed before the first use. */
 struct link_corosync {
 	struct cmap_config *cmap;
 	struct ring_state_source *source; /* NULL: not connected */
@@ -175,8 +175,10 @@ handle_order(const struct privileged_order *order)
 		block_nodes(order->value);
 		break;
 	case LEAVE_OUT:
-		/* Refuse 0, which would delete the record: only the keeper
-		 * does that. */
+		/*
+		 * Refuse node id 0, which would delete the record of this
+		 * node's removal: only the keeper may do that.
+		 */
 		reply.ok = order->value != 0 &&
 			   left_out_save(directory, find_cluster(),
 			       order->value, &reply.why);

@@ -26,10 +26,14 @@
 struct link_report {
 	bool is_there;      /* corosync answers */
 	struct moment read; /* when config was read; 0: read it again */
-	/* Grows when the configuration has changed, and when corosync has
-	 * returned, because it may belong to another cluster then. */
+	/*
+	 * A counter that grows when the configuration has changed, and after
+	 * each new connection to corosync, which may then belong to another
+	 * cluster.
+	 */
 	unsigned turn;
-	struct config config; /* the last one, kept while corosync is down */
+	/* The configuration read last; it is kept while corosync is down. */
+	struct config config;
 	struct ring_shape shape;
 	struct ring_state state;
 };
@@ -39,7 +43,10 @@ struct link_privileged {
 	pid_t pid;
 };
 
-/* Must be called as root. directory: where left_out.h keeps its file. */
+/*
+ * Starts the privileged child; the caller must be root. directory is where the
+ * child stores the file of left_out.h.
+ */
 bool link_privileged_start(
     struct link_privileged *privileged, const char *directory, struct why *why);
 
@@ -50,17 +57,25 @@ bool link_privileged_start(
 void link_privileged_ask_corosync(struct link_privileged *privileged,
     bool is_anew, struct link_report *ret_report);
 
-/* Returns the key for messages between the nodes, and the node that reported
- * that the cluster has removed this one; 0 if it has not. */
+/*
+ * Reads the key for messages between the nodes. *ret_left_out_by gets the id of
+ * the node that reported this node's removal from the cluster, or 0 if it was
+ * not removed.
+ */
 bool link_privileged_read_key(struct link_privileged *privileged,
     uint8_t ret_key[SHA256_BYTES], uint32_t *ret_left_out_by, struct why *why);
 
-/* Drops corosync's packets from and to the nodes in this set, and of no others:
- * ring_filter.h. */
+/*
+ * Makes the packet filter drop corosync's packets from and to exactly the nodes
+ * in this set (ring_filter.h).
+ */
 bool link_privileged_block(
     struct link_privileged *privileged, uint32_t nodes, struct why *why);
 
-/* Records that this node was left out of the cluster: left_out.h. */
+/*
+ * Records that the node `by` has reported this node's removal from the cluster
+ * (left_out.h).
+ */
 bool link_privileged_leave_out(
     struct link_privileged *privileged, uint32_t by, struct why *why);
 

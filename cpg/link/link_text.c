@@ -16,7 +16,8 @@
 /* The paths that lose long packets and have one node in common. */
 struct link_finding {
 	unsigned index;
-	uint32_t to, from; /* their other ends */
+	/* The other ends of the paths that leave and that reach this node. */
+	uint32_t to, from;
 	struct heartbeat_sizes sizes;
 };
 
@@ -87,8 +88,9 @@ direction(bool from, bool to)
 }
 
 /*
- * Describes the paths, and returns the nodes that the text names. If they have
- * a single other end, both nodes are named, because either may be the cause.
+ * Describes paths that lose long packets and have one node in common, and
+ * returns the nodes that the text names. If only one other node is affected,
+ * both are named, because either may be the cause.
  */
 static uint32_t
 describe_narrow(const struct link_finding *found, const struct config *config,
@@ -122,7 +124,10 @@ link_text_narrow(const struct heartbeats *heartbeats,
 			return named;
 		named |= describe_narrow(&worst, config, &next);
 		nodes &= ~BIT(worst.index);
-		/* Leave room for the caller's part of the sentence. */
+		/*
+		 * Append another finding only if that leaves room for the
+		 * caller's own text.
+		 */
 		if (before.text[0] == '\0')
 			*ret_why = next;
 		else if (strlen(before.text) + strlen(next.text) < WHY_MAX / 2)
@@ -208,7 +213,8 @@ link_text(const struct heartbeats *heartbeats, const struct config *config,
 	uint32_t alive = heartbeats_alive(heartbeats, now);
 	struct why narrow, broken;
 	/*
-	 * Include excluded nodes, so that they are still named after a fencing.
+	 * Include the nodes that are kept out of the ring, so that the text
+	 * still names them after they were fenced.
 	 */
 	uint32_t named =
 	    link_text_narrow(heartbeats, config, alive | outside, &narrow);

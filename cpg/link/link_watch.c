@@ -15,7 +15,10 @@ struct origin {
 	unsigned link; /* index of the socket that received the message */
 	struct address address;
 	enum sender_kind sender;
-	unsigned removed_s; /* seconds since its removal; 0: none */
+	/*
+	 * Seconds since the sender was removed from the cluster; 0: it was not.
+	 */
+	unsigned removed_s;
 };
 
 static bool
@@ -38,7 +41,10 @@ count_served(const struct link_watch *watch, struct moment now)
  * node that has another list of nodes.
  */
 
-/* Returns true if every other node of this node's list has sent nonces. */
+/*
+ * Returns true if every other node of this node's list has sent nonces, which
+ * shows that it runs GaussHA 0.5.0 or later.
+ */
 static bool
 is_upgraded(const struct link_watch *watch)
 {
@@ -55,8 +61,9 @@ is_upgraded(const struct link_watch *watch)
 
 /*
  * Returns true if the message is not a replay. A node that was removed from the
- * cluster sends nothing any more, so its release is unknown. Once the whole
- * cluster was upgraded, a message without nonces counts as a replay.
+ * cluster sends nothing any more, so it is unknown whether its GaussHA version
+ * uses nonces. Once all listed nodes use them, a message without nonces counts
+ * as a replay.
  */
 static bool
 is_fresh(const struct link_watch *watch, const struct link_message *message)
@@ -91,7 +98,9 @@ left_out_facts_gather(const struct link_watch *watch,
 
 		ret_facts->has_us |= message->nodes[i] == config->self;
 		/*
-		 * If that id is a standby there, it belongs to another server.
+		 * The sender's list has the id of the primary that this node
+		 * saw last. If the sender knows that id as a standby, it
+		 * belongs to another server.
 		 */
 		if (message->nodes[i] == watch->service.primary)
 			ret_facts->has_our_primary =
@@ -101,10 +110,11 @@ left_out_facts_gather(const struct link_watch *watch,
 	    &watch->service, ret_facts, count_served(watch, now));
 }
 
-#define ASK_MS 2000 /* between queries if all links work */
+/* Time between queries of corosync while all links work. */
+#define ASK_MS 2000
 /*
- * After a message with another list of nodes, this node's list is read again if
- * it is older than this.
+ * When a message arrives with a node list that differs from this node's,
+ * corosync's configuration is read again if the last read is older than this.
  */
 #define STRANGER_MS 2000
 #define TRY_MS      2000 /* between two attempts to open the socket */
@@ -112,16 +122,23 @@ left_out_facts_gather(const struct link_watch *watch,
 #define FILTER_MS           10000
 #define ADOPT_MS            1000
 #define TOKEN_LOSS_LEAST_MS 3000
-#define ABSENT_MS           600000 /* an absent node is forgotten after this */
-/* This many messages in a row show that a link works or is broken: one for each
- * PER_MESSAGE_MS of corosync's token timeout, but at least three. */
+/* After this long, an absent node is no longer kept out of the ring. */
+#define ABSENT_MS 600000
+/*
+ * A link works, or is broken, after a number of messages in a row were
+ * received, or lost. That number is corosync's token timeout divided by
+ * PER_MESSAGE_MS, but at least NEEDED_LEAST.
+ */
 #define NEEDED_LEAST   3
 #define PER_MESSAGE_MS 250
 #define UNFIT_MS       10000
 
 #define BIT(i) (UINT32_C(1) << (i))
 
-/* Returns a number that grows with each run, unless the clock is set back. */
+/*
+ * Returns a number that is higher after each restart of the keeper, unless the
+ * clock is set back.
+ */
 static uint64_t
 new_epoch(void)
 {
@@ -131,8 +148,10 @@ new_epoch(void)
 	return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
 }
 
-/* Returns a random number, or the time, which does not repeat either. Never
- * 0. */
+/*
+ * Returns a nonce that is never 0: a random number or, if there is none, the
+ * present time, which does not repeat either.
+ */
 static uint64_t
 new_nonce(void)
 {
@@ -144,7 +163,7 @@ new_nonce(void)
 	return random != 0 ? random : 1;
 }
 
-/* Corosync's configuration. */
+/* The functions below follow corosync's configuration. */
 
 static void
 close_socket(struct link_watch *watch)
@@ -278,8 +297,9 @@ send_heartbeat(struct link_watch *watch, struct moment now)
 }
 
 /*
- * A message that is sent here keeps the last number, because the numbers
- * measure how long a link has been broken.
+ * The extra message that is sent here repeats the last heartbeat number,
+ * because the receivers count these numbers to measure how long a link has been
+ * broken.
  */
 void
 link_watch_on_order(
@@ -310,7 +330,10 @@ adopt_outside(struct link_watch *watch, uint32_t alive, struct moment now)
 	watch->has_adopted = moment_between_ms(watch->begun, now) >= ADOPT_MS;
 }
 
-/* Returns the nodes that have been absent for too long to be remembered. */
+/*
+ * Returns the nodes that have been absent for ABSENT_MS. They are no longer
+ * kept out of the ring.
+ */
 static uint32_t
 find_forgotten(const struct link_watch *watch, struct moment now)
 {
@@ -324,8 +347,11 @@ find_forgotten(const struct link_watch *watch, struct moment now)
 	return forgotten;
 }
 
-/* Returns the nodes from which this node must drop corosync's packets: a node
- * inside drops those of all nodes outside, and the other way round. */
+/*
+ * Returns the nodes whose corosync packets this node must drop. A node inside
+ * the ring drops the packets of the excluded nodes, and an excluded node those
+ * of the nodes inside.
+ */
 static uint32_t
 find_blocked(const struct link_watch *watch)
 {
@@ -341,8 +367,11 @@ find_blocked(const struct link_watch *watch)
 	return watch->outside;
 }
 
-/* Sets nft's rules if the nodes to keep off have changed. Also renews them
- * regularly, because nft may have failed and other programs may flush them. */
+/*
+ * Sets nft's rules if the set of nodes whose packets are dropped has changed.
+ * Also renews them regularly, because nft may have failed and other programs
+ * may flush them.
+ */
 static void
 update_filter(struct link_watch *watch, struct moment now)
 {
@@ -367,7 +396,7 @@ update_filter(struct link_watch *watch, struct moment now)
 		why_set(&watch->problem,
 		    "a broken link disturbs the whole cluster: %.300s",
 		    why.text);
-	else if (watch->has_rules) /* or a host without nft would always warn */
+	else if (watch->has_rules) /* if not, a missing nft is harmless */
 		why_set(&watch->problem,
 		    "the packet filter still keeps nodes out of the cluster: %.300s",
 		    why.text);
@@ -437,8 +466,8 @@ find_awaited(const struct link_watch *watch)
 
 /*
  * Records whether a living node has a primary. Only nodes from which a direct
- * message has arrived count: to a keeper that has just started, the forwarded
- * status of a dead node looks alive.
+ * message has arrived count: to a keeper that has just started, a dead node
+ * looks alive when another node forwards its last status.
  */
 static void
 note_service(struct link_watch *watch, struct moment now)
@@ -490,7 +519,10 @@ set_left_out(struct link_watch *watch, uint32_t by)
 	if (by == watch->left_out_by)
 		return;
 	watch->left_out_by = by;
-	/* 0 would delete the record, which only the keeper may do. */
+	/*
+	 * Do not store 0: that would delete the record of the removal, which
+	 * only the keeper may do.
+	 */
 	if (by != 0)
 		(void)link_privileged_leave_out(
 		    &watch->privileged, by, &watch->problem);
@@ -518,15 +550,19 @@ send_reply(struct link_watch *watch, const struct link_message *message,
 	if (message->is_answer)
 		reply.numbers.question = 0;
 	/*
-	 * A keeper that was off while the sender was added has no awaited seat
-	 * for it, and sees it as a newcomer.
+	 * Tell the sender whether this cluster has just added it. If this
+	 * keeper was off at that time, its roster does not say so, but it
+	 * classifies the sender as SENDER_NEWCOMER.
 	 */
 	reply.identity.awaits =
 	    from->sender == SENDER_NEWCOMER ||
 	    roster_seat_of(&watch->order.roster, message->sender).is_awaited;
 	if (watch->left_out_by == 0)
 		reply.identity.removed_s = from->removed_s;
-	/* An older release reads only the service time. */
+	/*
+	 * An older GaussHA version does not read removed_s, so include the age
+	 * of the removal in served_s.
+	 */
 	if (message->identity.installation == 0)
 		reply.served_s = decide_left_out_claim(
 		    served_s, reply.identity.removed_s, 0);
@@ -550,8 +586,9 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
 	    served_s, from->removed_s, message->identity.removed_s);
 	if (decide_left_out(&facts)) {
 		/*
-		 * Record the removal only once: served_s is 0 after
-		 * set_left_out(), and each change is stored and logged.
+		 * Record this node's removal only once. After set_left_out()
+		 * its served_s is 0, which would falsify is_outserved, and each
+		 * change is stored and logged.
 		 */
 		if (watch->left_out_by == 0) {
 			watch->is_outserved = decide_left_out_at_once(&facts);
@@ -564,8 +601,9 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
 		watch->is_id_reused = !config_has_address(
 		    &watch->corosync.config, message->sender, &from->address);
 	/*
-	 * The sender has an older release, which sends no nonce. Reply only if
-	 * this node's list does not contain it, and never to a reply.
+	 * A message without a nonce is a final reply, or comes from an older
+	 * GaussHA version. Reply only if this node's list does not contain the
+	 * sender, and never to a reply.
 	 */
 	if (message->numbers.question == 0 &&
 	    (message->is_answer || facts.has_it))
@@ -574,9 +612,10 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
 }
 
 /*
- * Accepts a status of an earlier run of a keeper, and the end of this node's
- * exclusion, only if the message is proven to be fresh. Otherwise sends a
- * nonce, to which the sender replies.
+ * Stores the nodes' statuses from a message. Two things are accepted only if
+ * the message is proven not to be a replay: a status from an earlier run of a
+ * keeper, and the news that the cluster has taken this node back. Without that
+ * proof, sends a nonce, to which the sender replies.
  */
 static void
 record_heartbeats(struct link_watch *watch, const struct link_message *message,
@@ -631,7 +670,10 @@ note_peer(struct link_watch *watch, const struct link_message *message,
 			    message->lease.replies[i];
 }
 
-/* Returns true if the sender is a node with the same list of nodes. */
+/*
+ * Classifies the sender, and stores the result in *from. Returns true if the
+ * sender is a node of this cluster with the same list of nodes.
+ */
 static bool
 identify(const struct link_watch *watch, const struct link_message *message,
     struct origin *from, struct moment now)
@@ -665,8 +707,8 @@ identify(const struct link_watch *watch, const struct link_message *message,
 /*
  * Records a sender that is not a node of this cluster, and returns true if it
  * is new. A sender without Corosync is ignored: a keeper keeps running after
- * "pcs cluster destroy", but does no harm. Heartbeats of one node with two
- * epochs come from two servers.
+ * "pcs cluster destroy", but does no harm. A heartbeat with a lower epoch than
+ * the node's known one comes from a second server with the same id.
  */
 static bool
 note_stranger(struct link_watch *watch, const struct link_message *message,
@@ -763,7 +805,8 @@ link_watch_receive(struct link_watch *watch, struct moment now)
 }
 
 /*
- * Without knet links no messages are exchanged, so the state is final at once.
+ * If corosync's transport is not knet, no messages are exchanged, so the state
+ * can be reported at once.
  */
 bool
 link_watch_has_begun(const struct link_watch *watch)

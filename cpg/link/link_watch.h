@@ -16,8 +16,10 @@
 #include "cpg/link/strangers.h"
 #include "lib/why.h"
 
-/* UDP. firewalld opens this port for corosync, which does not use it with
- * knet. */
+/*
+ * The UDP port of the keepers' direct messages. firewalld opens this port for
+ * corosync, which does not use it with knet.
+ */
 #define LINK_WATCH_PORT 5404
 #define LINK_WATCH_MS   200 /* between two messages */
 
@@ -29,28 +31,32 @@ struct link_order {
 	 * promoted; 0: none. */
 	uint32_t awaited;
 	/*
-	 * The nodes of which a group needs a majority. With nelectors 0, it
-	 * needs a majority of the votes in corosync.conf.
+	 * The nodes of which a group needs a majority. If nelectors is 0, a
+	 * group needs a majority of the votes in corosync.conf.
 	 */
 	unsigned nelectors;
 	uint32_t electors[CONFIG_NODES_MAX];
 	struct roster roster;
 	int64_t clock_s; /* the wall clock */
-	/* Sent with every message until the keeper sends new facts. */
+	/*
+	 * This node's lease request and replies. Every message repeats them
+	 * until the keeper sends a new link_order.
+	 */
 	struct lease_direct_message lease;
 };
 
 /* The last lease request of another node, and its replies to this node. */
 struct link_peer {
 	/*
-	 * The node's id once it has reported that it hears this node; else 0.
+	 * The peer's id once it has reported that it receives this node's
+	 * messages; otherwise 0.
 	 */
 	uint32_t mutual;
-	uint32_t node; /* 0: none received */
+	uint32_t node; /* the peer's id; 0: it has sent nothing */
 	struct lease_direct_message lease;
 };
 
-/* Must be zeroed before the first use. */
+/* The state of the link watch. Must be zeroed before the first use. */
 struct link_watch {
 	/* Set by the caller. */
 	struct link_order order;
@@ -66,36 +72,51 @@ struct link_watch {
 	struct probes probes;
 	struct moment begun;
 	struct moment token_lost_at;
-	struct moment fit_at; /* the last time that this node was not unfit */
+	/* The last time at which order.is_unfit was false. */
+	struct moment fit_at;
 	uint32_t outside;
-	/* Set when the list of nodes kept outside was copied from the other
-	 * nodes. */
+	/*
+	 * After its start, this node has finished copying `outside` from the
+	 * other nodes.
+	 */
 	bool has_adopted;
-	/* The last request to nft: the nodes to keep off, the value of
-	 * corosync.turn, the time, and whether it succeeded. */
+	/*
+	 * The last request to nft: the nodes whose packets are to be dropped,
+	 * the value of corosync.turn, the time, and whether the request
+	 * succeeded.
+	 */
 	uint32_t blocked;
 	unsigned filter_turn;
 	struct moment filtered;
 	bool is_filtered;
-	bool has_rules; /* the last request that succeeded kept nodes off */
+	/* The last successful request to nft left rules that drop packets. */
+	bool has_rules;
 	struct service_time service;
 	struct freshness freshness;
 	struct strangers strangers;
 	/* When each node's last direct message arrived. */
 	struct moment heard[CONFIG_NODES_MAX];
-	/* Node that reported that the cluster has removed this one; 0: it has
-	 * not. */
+	/*
+	 * The node that reported this node's removal from the cluster; 0: this
+	 * node was not removed.
+	 */
 	uint32_t left_out_by;
 	/* In this node's list, the id left_out_by belongs to another server. */
 	bool is_id_reused;
-	/* The cluster that removed this node has had a primary for longer. */
+	/*
+	 * The cluster that removed this node has had a primary for longer than
+	 * this node's cluster.
+	 */
 	bool is_outserved;
 	struct link_peer peers[CONFIG_NODES_MAX];
 	/* A problem with the key, the socket, nft or a file. */
 	struct why problem;
 };
 
-/* Must be called every LINK_WATCH_MS. */
+/*
+ * Sends this node's heartbeat and probes, and updates which nodes are kept out
+ * of the ring. Must be called every LINK_WATCH_MS.
+ */
 void link_watch_tick(struct link_watch *watch, struct moment now);
 
 /* Reads the sockets. Must be called when one is readable. */
@@ -113,8 +134,8 @@ void link_watch_narrow_text(
     const struct link_watch *watch, struct moment now, struct why *ret_why);
 
 /*
- * Stores the keeper's new facts. With a tolerance, a request or a reply for a
- * lease is sent at once.
+ * Stores the keeper's new facts. In a cluster with a tolerance (tolerance.h), a
+ * new lease request or reply is sent to the other nodes at once.
  */
 void link_watch_on_order(struct link_watch *watch,
     const struct link_order *order, struct moment now);

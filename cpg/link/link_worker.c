@@ -169,8 +169,10 @@ link_worker_send(struct link_worker *worker, const struct link_order *order)
 	(void)worker_send(worker->fd, order, sizeof(*order));
 }
 
-/* Checks the values, because the worker parses packets from the network and may
- * be compromised. */
+/*
+ * Validates an update from the worker, which parses packets from the network
+ * and may be compromised.
+ */
 static bool
 check_update(struct link_update *update)
 {

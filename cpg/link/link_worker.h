@@ -20,12 +20,19 @@ struct link_worker {
 };
 
 struct link_update {
-	struct why why;       /* describes the problem; "" if there is none */
-	struct why narrow;    /* the part about lost long packets */
-	struct why strangers; /* strangers_text() */
+	struct why why;    /* describes the problem; "" if there is none */
+	struct why narrow; /* the part of why about lost long packets */
+	/*
+	 * Servers that have the cluster's key but are not its nodes
+	 * (strangers_text()).
+	 */
+	struct why strangers;
 	/* The cluster has removed this node (decide_left_out.h). */
 	bool is_left_out;
-	/* The cluster that removed this node has had a primary for longer. */
+	/*
+	 * The cluster that removed this node has had a primary for longer than
+	 * this node's cluster.
+	 */
 	bool is_outserved;
 	/* Bit i: the node at index i has a primary but no corosync
 	 * (heartbeats_beside()). */
@@ -34,14 +41,17 @@ struct link_update {
 };
 
 /*
- * Runs in the worker, and brings *update up to date. Returns true if it must be
- * sent. is_sent: the keeper has received the previous update.
+ * Runs in the worker, and brings *update up to date. Returns true if the update
+ * must be sent to the keeper. is_sent says that the keeper has received the
+ * previous update.
  */
 bool link_worker_renew_update(const struct link_watch *of, bool is_sent,
     struct moment now, struct link_update *update);
 
-/* directory: where to store files that must survive a restart; user: the user
- * to run as. */
+/*
+ * Starts the worker. It runs as `user`, and stores the files that must survive
+ * a restart in `directory`.
+ */
 bool link_worker_start(struct link_worker *worker, const char *directory,
     const struct privilege_user *user, struct why *why);
 
@@ -51,11 +61,17 @@ bool link_worker_start(struct link_worker *worker, const char *directory,
  */
 void link_worker_stop(struct link_worker *worker);
 
-/* Must be called after the start, and whenever the order changes. */
+/*
+ * Sends the keeper's facts to the worker. Must be called after the start, and
+ * whenever they change.
+ */
 void link_worker_send(
     struct link_worker *worker, const struct link_order *order);
 
-/* Returns an update after the start, and whenever it has changed. */
+/*
+ * Receives the state of the links. The worker sends it after its start, and
+ * after each change.
+ */
 enum worker_result link_worker_receive(
     struct link_worker *worker, struct link_update *ret_update);
 

@@ -49,14 +49,16 @@ probe_message_get(const void *bytes, size_t nbytes,
 	return wire_is_read(&in);
 }
 
-#define PARTS       4 /* a round divides the range of the search by this */
-#define LATE_ROUNDS 4 /* an echo of an older round may be a replay */
+/* Each round of probes splits the range of sizes into this many parts. */
+#define PARTS 4
+/* An echo that is more rounds old than this is ignored: it may be a replay. */
+#define LATE_ROUNDS 4
 
 /*
- * Returns the size that the path must pass. TCP sends no more than the smaller
- * MTU of the two ends. A size that never passed is not required either: the
- * cluster has worked without it, for example because a router clamps TCP's
- * segment size.
+ * Returns the packet size that the path must pass. TCP sends no more than the
+ * smaller MTU of the two ends. The result is also no larger than the longest
+ * probe that ever passed, because the cluster has worked without longer
+ * packets, for example behind a router that clamps TCP's segment size.
  */
 static unsigned
 required_size(const struct path_mtu *path)
@@ -69,9 +71,9 @@ required_size(const struct path_mtu *path)
 }
 
 /*
- * Returns the size that divides the search range at this part. When the search
- * has ended, part 1 gives path->low and the others path->high, so that a change
- * of the limit is detected.
+ * Returns the probe size that lies part/PARTS of the way from path->low to
+ * path->high. When the search has ended, part 1 gives path->low and the others
+ * path->high, so that a change of the path's limit is detected.
  */
 static unsigned
 search_size(const struct path_mtu *path, unsigned part)
@@ -186,19 +188,31 @@ path_mtu_record(struct path_mtu *path, const struct probe_message *message)
 	    message->round == path->round && message->size == PATH_MTU_SHORT;
 }
 
-/* This many good results in a row unblock a node. */
+/*
+ * After long probes have passed this many times in a row, a node may share a
+ * ring with this node again.
+ */
 #define GOOD_RESULTS 3
-/* A path without a result for this long is down, not narrow. */
+/*
+ * A path that echoes no probe for this many ticks is down, and no longer counts
+ * as losing only long packets.
+ */
 #define SILENT_TICKS 25
-/* After this many ticks knet has measured a new MTU itself. */
+/*
+ * This many ticks after a path's MTU has changed, knet has found the new MTU by
+ * itself.
+ */
 #define ADAPT_TICKS 3000
-/* Ticks that a stall blocks a node, so that knet's link times out. */
+/*
+ * After a stall of corosync was blamed on the paths to a node, that node is
+ * kept out of the ring for this many ticks, so that knet's link times out.
+ */
 #define STALL_TICKS 100
 
 /*
- * Blames a stall on the paths whose limit has changed recently, and restarts
- * their limit_ticks: knet before 1.25 keeps its old MTU when a link returns,
- * and stalls again.
+ * Blames a stall of corosync on the paths whose packet size limit has changed
+ * recently. Their limit_ticks restart, so that they can be blamed again: knet
+ * before 1.25 keeps its old MTU when a link returns, and stalls again.
  */
 static void
 blame_stall(struct narrow *narrow)
@@ -214,8 +228,9 @@ blame_stall(struct narrow *narrow)
 }
 
 /*
- * Must be called instead of narrow_tick() while the other node is absent. Drops
- * the verdict, but keeps the limits, which explain why that node was fenced.
+ * Must be called instead of narrow_tick() while the other node is absent.
+ * Clears the counts of results and has_shrunk, but keeps the measured size
+ * limits, which explain why that node was fenced.
  */
 static void
 narrow_pause(struct narrow *narrow)
@@ -271,7 +286,8 @@ narrow_is_urgent(const struct narrow *narrow, unsigned link)
 
 /*
  * Returns true if the other node cannot share a ring with this one. After a
- * stall that takes some ticks, so that all nodes learn of the stall first.
+ * stall of corosync, the result becomes true only some ticks later, so that all
+ * nodes learn of the stall first.
  */
 static bool
 is_blocked(const struct narrow *narrow)
@@ -298,7 +314,10 @@ narrow_report(
 	for (unsigned i = 0; i < CONFIG_ADDRESSES_MAX; i++) {
 		const struct path_mtu *path = &narrow->paths[i];
 
-		/* A smaller MTU of the other node is no fault by itself. */
+		/*
+		 * A limit that only reflects the other node's smaller MTU is
+		 * not reported, unless it has stalled corosync.
+		 */
 		if (path->limit == 0 ||
 		    (path->limit >= path->peer_mtu && narrow->stall_ticks == 0))
 			continue;
@@ -309,8 +328,12 @@ narrow_report(
 	}
 }
 
-#define PAUSE_TICKS 5 /* between two probes of a healthy path */
-/* This many queries in a row with new retransmits are a stall. */
+/* Ticks between two probes of a healthy path. */
+#define PAUSE_TICKS 5
+/*
+ * Corosync counts as stalled if its count of retransmitted messages has grown
+ * at this many queries in a row.
+ */
 #define STALL_QUERIES 10
 
 #define BIT(i) (UINT32_C(1) << (i))
@@ -385,8 +408,11 @@ probes_tick(struct link_watch *watch, struct moment now)
 
 		if ((alive & BIT(i)) == 0)
 			continue;
-		/* All paths are measured before a node is excluded, because the
-		 * first verdict may blame the wrong end. */
+		/*
+		 * If any node suspects a path, probe at once. All paths must be
+		 * measured before a node is excluded, because the first result
+		 * may blame the wrong end.
+		 */
 		is_due |= (sizes->suspected & alive) != 0;
 		is_stalled |= sizes->is_stalled;
 	}

@@ -5,8 +5,8 @@
  *
  * Such a path stalls the ring and the replication, although Corosync's token
  * and knet's pings arrive. Corosync gives up after 2500 rotations of the token,
- * which is sooner than knet finds the new MTU. A limit that an interface or a
- * route has, or that a router reports, is no fault.
+ * which is sooner than knet finds the new MTU. A smaller MTU that is set on an
+ * interface or a route, or that a router reports, is not a fault.
  */
 #ifndef CPG_LINK_PATH_PROBES_H
 #define CPG_LINK_PATH_PROBES_H
@@ -24,18 +24,22 @@ struct link_watch;
 
 #define PROBE_MESSAGE_BYTES (28 + SHA256_BYTES) /* without padding */
 
-/* Sizes are those of IP packets, like an MTU. */
+/* A probe or its echo. All sizes are lengths of IP packets, like an MTU. */
 struct probe_message {
 	bool is_echo;
 	uint32_t sender; /* node id */
-	/* The receiver's epoch (heartbeats.h), so that a packet that was
-	 * recorded in an earlier one has no effect. */
+	/*
+	 * The epoch of the receiver's keeper (heartbeats.h), so that a packet
+	 * that is replayed after a restart of that keeper has no effect.
+	 */
 	uint64_t epoch;
-	unsigned link;  /* index of the two nodes' addresses */
+	/* The index of the link in both nodes' lists of addresses. */
+	unsigned link;
 	uint32_t round; /* an echo repeats the probe's round and size */
 	unsigned size;
-	unsigned mtu;     /* the sender's MTU for this path; 0: unknown */
-	unsigned longest; /* the longest probe that it received on this path */
+	unsigned mtu; /* the sender's MTU for this path; 0: unknown */
+	/* The longest probe that the sender has received on this path. */
+	unsigned longest;
 };
 
 /* Returns false if a value does not fit, or if OpenSSL fails. */
@@ -61,37 +65,63 @@ bool probe_message_get(const void *bytes, size_t nbytes,
 #define PATH_MTU_SHORT  128
 #define PATH_MTU_MAX    16384 /* longer packets are not tested */
 #define PATH_MTU_PROBES 6     /* in one round, at most */
-/* Long probes must be lost in this many rounds in a row. Each has two of them,
- * so random loss is no plausible cause. */
+/*
+ * A path counts as losing long packets only after its long probes were lost in
+ * this many rounds in a row. Each round has two long probes, so random loss is
+ * not a plausible cause.
+ */
 #define PATH_MTU_ROUNDS 6
 
-/* Must be zeroed before the first use. */
+/* The measurement of one path. Must be zeroed before the first use. */
 struct path_mtu {
-	unsigned mtu, peer_mtu; /* according to the two kernels */
+	/* The path's MTU according to this node's kernel, and to the peer's. */
+	unsigned mtu, peer_mtu;
 	unsigned proven;   /* the longest probe that the peer ever received */
 	unsigned received; /* the longest probe ever received from the peer */
-	unsigned limit;    /* longer packets are lost; 0: none are */
-	unsigned limit_ticks; /* ticks since limit changed or caused a stall */
+	/* Packets longer than this are lost; 0: no loss was found. */
+	unsigned limit;
+	/*
+	 * Ticks since limit last changed, or was blamed for a stall of
+	 * corosync.
+	 */
+	unsigned limit_ticks;
 
 	uint32_t round;
-	bool is_open;       /* the round was sent, and has not ended */
-	bool is_answered;   /* its short probe was echoed */
-	unsigned longest;   /* the longest size that was echoed in this round */
-	unsigned failures;  /* rounds in a row that lost the size mtu */
-	unsigned low, high; /* the search: low passes, high is lost */
+	/* The round's probes were sent, and the round has not ended. */
+	bool is_open;
+	bool is_answered; /* the round's shortest probe was echoed */
+	/* The longest probe that was echoed in this round. */
+	unsigned longest;
+	/* Rounds in a row in which the probe of mtu bytes was lost. */
+	unsigned failures;
+	/*
+	 * The range of the search: probes of low bytes pass, and probes of high
+	 * bytes are lost.
+	 */
+	unsigned low, high;
 };
 
 enum path_result {
 	PATH_NO_RESULT,
-	PATH_WORKS, /* the path is as wide as before, or as its smaller MTU */
+	/*
+	 * Packets as long as before still pass, or as long as a lowered MTU
+	 * allows.
+	 */
+	PATH_WORKS,
 	PATH_SHRUNK,
 };
 
-/* Ends the round if its echoes have arrived, and returns its result. */
+/*
+ * Ends the present round of probes if its echoes have arrived, and returns its
+ * result.
+ */
 enum path_result path_mtu_tick(struct path_mtu *path);
 
-/* Begins a round, or repeats one that has not ended. mtu is the kernel's
- * present value, 0 without a route. Returns the number of probes to send. */
+/*
+ * Begins a round of probes, or repeats one that has not ended. mtu is the
+ * kernel's present MTU for the path, 0 without a route. Returns the number of
+ * probes to send, and their sizes in ret_sizes.
+ */
 unsigned path_mtu_plan(
     struct path_mtu *path, unsigned mtu, unsigned ret_sizes[PATH_MTU_PROBES]);
 
@@ -104,19 +134,28 @@ void path_mtu_record(
  * from the packet sizes that reach it on all links. A path is narrow if it
  * passes short packets and silently loses long ones.
  *
- * The other node is blocked if all paths that still answer have shrunk. It is
- * also blocked for a while if corosync stalls soon after any path became
- * narrow: knet takes minutes to adapt to that, but measures again when a link
- * returns.
+ * The other node is blocked, which means that it cannot share a ring with this
+ * node, if all paths that still answer have become narrow. It is also blocked
+ * for a while if corosync stalls soon after any path became narrow: knet takes
+ * minutes to adapt to that, but measures again when a link returns.
  */
 
-/* Must be zeroed before the first use. */
+/* The paths to one other node. Must be zeroed before the first use. */
 struct narrow {
 	struct path_mtu paths[CONFIG_ADDRESSES_MAX];
-	unsigned silent[CONFIG_ADDRESSES_MAX]; /* ticks without a result */
-	unsigned good, bad; /* consecutive good and bad results */
+	/* For each path, the ticks since a round of probes last ended. */
+	unsigned silent[CONFIG_ADDRESSES_MAX];
+	/*
+	 * Results in a row in which long probes passed, and in which they were
+	 * lost.
+	 */
+	unsigned good, bad;
 	bool has_shrunk;
-	unsigned stall_ticks; /* since a stall was blamed on these paths */
+	/*
+	 * Ticks since a stall of corosync was blamed on these paths; 0: none
+	 * is.
+	 */
+	unsigned stall_ticks;
 };
 
 /*
@@ -124,25 +163,33 @@ struct narrow {
  * node's status.
  */
 
-/* Must be zeroed before the first use. */
+/* The probing of all other nodes. Must be zeroed before the first use. */
 struct probes {
 	struct narrow nodes[CONFIG_NODES_MAX];
 	unsigned ticks;
-	/* Nodes that long packets are not known to reach. */
+	/* The nodes for which no probe has proven that long packets arrive. */
 	uint32_t unclear;
-	bool has_limit;       /* some path is narrow */
-	uint64_t retransmits; /* corosync's counter at the last query */
-	unsigned nrising;     /* queries in a row at which it had grown */
+	bool has_limit; /* some path loses long packets */
+	/* Corosync's count of retransmitted messages at the last query. */
+	uint64_t retransmits;
+	/* Queries in a row at which that count had grown. */
+	unsigned nrising;
 };
 
-/* Must be called every LINK_WATCH_MS. */
+/*
+ * Sends the probes that are due, and updates the findings in this node's
+ * status. Must be called every LINK_WATCH_MS.
+ */
 void probes_tick(struct link_watch *watch, struct moment now);
 
 /* Handles a probe or an echo. Returns false if the packet is neither. */
 bool probes_handle(struct link_watch *watch, const struct address *from,
     const void *bytes, size_t nbytes);
 
-/* Must be called after each query of corosync. */
+/*
+ * Records corosync's count of retransmitted messages. Must be called after each
+ * query of corosync.
+ */
 void probes_note_retransmits(struct probes *probes, uint64_t retransmits);
 
 #endif

@@ -104,8 +104,10 @@ peer_socket_send(const struct peer_socket *peer_socket, unsigned link,
 		    (struct sockaddr *)&at, length);
 }
 
-/* Only a connected socket has an MTU. It gets the link's source address,
- * because that may select the route. */
+/*
+ * The kernel reports an MTU only for a connected socket, so open a temporary
+ * one. Bind it to the link's source address, which may select the route.
+ */
 unsigned
 peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
     const struct address *to)

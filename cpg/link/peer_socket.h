@@ -35,7 +35,9 @@ struct peer_socket {
 	struct {
 		int fd; /* -1: the address cannot be used */
 		int family;
-		/* In the order of the node's addresses. */
+		/*
+		 * One socket for each of the node's addresses, in their order.
+		 */
 	} links[CONFIG_ADDRESSES_MAX];
 };
 
@@ -57,7 +59,7 @@ void peer_socket_send(const struct peer_socket *peer_socket, unsigned link,
 unsigned peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
     const struct address *to);
 
-/* Reads one packet; its sender is not verified yet. */
+/* Reads one packet. The caller must still authenticate its sender. */
 enum packet_origin peer_socket_receive(
     int fd, void *bytes, size_t size, size_t *ret_n, struct address *ret_from);
 

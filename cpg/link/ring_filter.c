@@ -59,7 +59,10 @@ ring_filter_write(const struct config *config,
 	    "table inet " RING_FILTER_TABLE " {\n");
 	add_chain(ret_text, config, ports, nodes, "input", "saddr");
 	add_chain(ret_text, config, ports, nodes, "output", "daddr");
-	/* After any truncation the buffer is full, so this fails too. */
+	/*
+	 * If an earlier append was truncated, the buffer is full, so this
+	 * append fails too.
+	 */
 	return text_append(ret_text, RING_FILTER_TEXT_MAX, "}\n");
 }
 

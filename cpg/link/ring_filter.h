@@ -23,7 +23,10 @@ bool ring_filter_write(const struct config *config,
     const uint16_t ports[CONFIG_ADDRESSES_MAX], uint32_t nodes,
     char ret_text[RING_FILTER_TEXT_MAX]);
 
-/* Blocks until nft has finished, for a second at most. */
+/*
+ * Loads the rules from ring_filter_write() with nft. Blocks until nft has
+ * finished, for a second at most.
+ */
 bool ring_filter_set(const char *text, struct why *why);
 
 /* Like ring_filter_set(), but waits for ms at most. */

@@ -53,7 +53,10 @@ secret_make_key(const char *path,
 		why_set(why, "OpenSSL makes no HMAC-SHA256");
 		has_key = false;
 	}
-	/* Also erases a secret that was too short. */
+	/*
+	 * Erase the buffer even after a failure: it may hold a secret that was
+	 * too short.
+	 */
 	explicit_bzero(secret, sizeof(secret));
 	return has_key;
 }

@@ -36,8 +36,8 @@ decide_sender(const struct roster *roster, const struct sender_facts *facts,
 	if (retired == NULL && facts->is_at_address)
 		return SENDER_NODE;
 	/*
-	 * This node's list may lack a new address of the node, so such a sender
-	 * counts only as a copy, which is not stopped.
+	 * The sender may be the real node, at a new address that this node's
+	 * list lacks. So classify it only as a copy, which is not told to stop.
 	 */
 	if (retired == NULL && facts->is_listed &&
 	    (seated == 0 || seated == facts->installation ||

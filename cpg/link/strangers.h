@@ -14,26 +14,33 @@ struct why;
 
 struct sender_facts {
 	/*
-	 * From the sender's message. A release before 0.7.0 sends only the node
+	 * From the sender's message. GaussHA before 0.7.0 sends only the node
 	 * id.
 	 */
 	uint32_t node, cluster, installation;
-	bool is_listed;     /* corosync.conf has its node id */
-	bool is_at_address; /* it has sent from an address of that node */
+	bool is_listed; /* corosync.conf has the sender's id */
+	/*
+	 * The message came from an address that corosync.conf has for that id.
+	 */
+	bool is_at_address;
 	bool has_same_list;
-	/* Messages of the real node arrive at the same time. */
+	/*
+	 * Another server, the real node, sends messages with that id at the
+	 * same time.
+	 */
 	bool has_rival;
 };
 
 enum sender_kind {
-	SENDER_NODE,     /* the node whose id it uses */
+	SENDER_NODE,     /* the sender is the node whose id it uses */
 	SENDER_UNLISTED, /* not in this node's list, which may be outdated */
-	SENDER_REMOVED,  /* the roster has its removal or replacement */
-	SENDER_COPY,     /* it uses a node's id at another address */
+	/* The roster says that the sender was removed or replaced. */
+	SENDER_REMOVED,
+	SENDER_COPY, /* it uses a node's id at another address */
 	/*
 	 * The sender has a node's id and address, but the records of another
-	 * cluster or of a retired installation. It will set them aside when it
-	 * joins the group.
+	 * cluster or of a retired installation. Its keeper will stop using
+	 * those records when it joins the group.
 	 */
 	SENDER_NEWCOMER,
 	SENDER_FOREIGN, /* a node of another cluster that has the same key */
@@ -44,7 +51,8 @@ enum sender_kind {
  * of its node, and not from a retired installation or another cluster.
  * Otherwise a removed server would pass for the node that has got its id. An
  * unknown installation at a node's address is accepted, and an unknown address
- * alone stops no node, so that a lost roster or a new link stops no primary.
+ * alone stops no node, so that no primary is stopped because a roster was lost
+ * or a link was added.
  *
  * For SENDER_REMOVED, ret_when_s gets the time of the removal.
  */
@@ -53,12 +61,18 @@ enum sender_kind decide_sender(const struct roster *roster,
 
 #define STRANGERS_MAX 8
 
-/* Must be zeroed before the first use. */
+/*
+ * The servers that have the cluster's key, but are not the node whose id they
+ * use. Must be zeroed before the first use.
+ */
 struct strangers {
 	struct stranger {
 		struct address address;
 		uint32_t node;
-		/* SENDER_NODE: two servers send as that node. */
+		/*
+		 * SENDER_NODE here means that two servers send with the same
+		 * node id.
+		 */
 		enum sender_kind kind;
 		struct moment since, last;
 	} all[STRANGERS_MAX];
