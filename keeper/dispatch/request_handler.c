@@ -121,7 +121,7 @@ reply_with_promotion(const struct exchange *exchange)
 }
 
 static void
-primary_move_switchover(const struct exchange *exchange)
+switch_over(const struct exchange *exchange)
 {
 	struct database *database = exchange->database;
 	const struct request *request = exchange->request;
@@ -584,9 +584,8 @@ static const struct request_handler {
 	    ROOT_ONLY },
 	[REQUEST_GRANT_OVER] = { give_up_grant, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_PAUSE] = { set_pause, OF_DATABASE, MEMBERS_TOO },
-	[REQUEST_SWITCHOVER] = { primary_move_switchover, OF_DATABASE,
-	    MEMBERS_TOO },
-	[REQUEST_FORCE] = { primary_move_switchover, OF_DATABASE, ROOT_ONLY },
+	[REQUEST_SWITCHOVER] = { switch_over, OF_DATABASE, MEMBERS_TOO },
+	[REQUEST_FORCE] = { switch_over, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_REARM] = { rearm, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_STATUS] = { reply_with_status, OF_NODE, MEMBERS_TOO },
 	[REQUEST_HISTORY] = { reply_with_history, OF_NODE, MEMBERS_TOO },

@@ -189,7 +189,7 @@ follow_server(struct stop_watch *watch, pid_t pid)
  */
 
 static bool
-has_lost_token(const struct report *report)
+is_troubled(const struct report *report)
 {
 	return report->sick || report->trouble.kind != TROUBLE_NONE;
 }
@@ -208,7 +208,7 @@ observe_peers(struct database *database, struct moment now)
 			watch->peers[i] =
 			    (struct stop_peer){ .node = peer->node };
 		if (peers_presence(peer, now) != PEERS_REPORTING ||
-		    !has_lost_token(&peer->report))
+		    !is_troubled(&peer->report))
 			continue;
 		watch->peers[i].troubled_at = now;
 		if (!trouble->is_primary || trouble->kind >= TROUBLE_KINDS)
@@ -258,7 +258,7 @@ has_trouble(const struct database *database, enum trouble_kind kind,
 	if (kind == TROUBLE_SWITCHOVER)
 		return report->trouble.kind != TROUBLE_NONE &&
 		       report->trouble.kind != TROUBLE_HOST;
-	if (has_lost_token(report))
+	if (is_troubled(report))
 		return true;
 	if (kind == TROUBLE_HANG || kind == TROUBLE_COMMITS)
 		return false;

@@ -209,7 +209,7 @@ fail_disk(struct node *node)
 }
 
 static void
-primary_move_switchover(struct node *node)
+switch_over(struct node *node)
 {
 	struct request request = { .kind = REQUEST_SWITCHOVER };
 	struct answer answer;
@@ -450,7 +450,7 @@ static const struct fault faults[] = {
 	FAULT(hang_disk),
 	FAULT(fail_disk),
 	FAULT(pacemaker_crash_attrd),
-	FAULT(primary_move_switchover),
+	FAULT(switch_over),
 	FAULT(promote_anyhow),
 	FAULT(kill_agent),
 	FAULT(replace_disks),

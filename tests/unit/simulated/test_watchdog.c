@@ -13,7 +13,7 @@ run(void (*script)(void))
 }
 
 static void
-primary_move_switchover(void)
+switch_over(void)
 {
 	struct node *heir = cast.standbys[0];
 	struct request request = { .kind = REQUEST_SWITCHOVER };
@@ -34,7 +34,7 @@ primary_move_switchover(void)
 static void
 after_a_clean_demotion_a_keeper_may_hang(void)
 {
-	run(primary_move_switchover);
+	run(switch_over);
 }
 
 static void

@@ -89,7 +89,7 @@ has_copies(void)
 }
 
 static void
-primary_move_switchover(struct node *node)
+switch_over(struct node *node)
 {
 	struct request request = { .kind = REQUEST_SWITCHOVER };
 
@@ -104,7 +104,7 @@ static void (*zoned_script)(void);
 static void
 begin_on_first_node(void)
 {
-	primary_move_switchover(world.nodes);
+	switch_over(world.nodes);
 	CHECK(AWAIT(judge_is_whole() && has_copies()));
 	world_pass(5000);
 	zoned_script();
@@ -159,9 +159,9 @@ visit_other_city(void)
 	struct node *home = world.nodes, *remote = world_first_in(zone("az3"));
 
 	CHECK(is_remote(remote));
-	primary_move_switchover(remote);
+	switch_over(remote);
 	CHECK(AWAIT(judge_is_whole() && is_remote(home)));
-	primary_move_switchover(home);
+	switch_over(home);
 	CHECK(AWAIT(judge_is_whole() && is_remote(remote)));
 }
 
