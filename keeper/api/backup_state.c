@@ -11,7 +11,10 @@
 
 #define DIGITS  "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-/* The last word of a result; its value may have spaces. */
+/*
+ * Introduces the last NAME=VALUE of a property. Its value extends to the end of
+ * the text, and may have spaces.
+ */
 #define FAILURE " failure="
 
 static const char *const events[] = {
@@ -41,7 +44,10 @@ backup_property_name(enum backup_property property, const char *database,
 	return ret_name;
 }
 
-/* Leaves "" if the word is missing or its value does not fit. */
+/*
+ * Copies the value of the word NAME=VALUE in `text` to ret_value, or "" if the
+ * word is missing or its value does not fit.
+ */
 static void
 read_word(const char *text, const char *name, char *ret_value, size_t size)
 {
@@ -213,7 +219,10 @@ append_failure(char text[BACKUP_TEXT_MAX], const char *failure)
 	backup_text_append(text, failure);
 }
 
-/* A zero is left out, so that the failure has more room. */
+/*
+ * Appends NAME=NUMBER unless the number is 0, which leaves more room for the
+ * text of a failure.
+ */
 static void
 append_number(char text[BACKUP_TEXT_MAX], const char *name, int64_t number)
 {

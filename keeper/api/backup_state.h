@@ -22,14 +22,20 @@ struct why;
 #define BACKUP_NAME_MAX      64
 #define BACKUP_KEEP_MAX      999
 #define BACKUP_FULL_DAYS_MAX 31
-/* Default and maximum for the age of commits that are not archived yet. */
+/*
+ * How many seconds a commit may wait until its WAL is archived: the default,
+ * and the highest value that can be set.
+ */
 #define BACKUP_ARCHIVE_DEFAULT_S 300
 #define BACKUP_ARCHIVE_MAX_S     3600
 
 enum backup_property {
 	BACKUP_PROPERTY_CONFIG, /* struct backup_config */
 	BACKUP_PROPERTY_RESULT, /* struct backup_result */
-	/* Why a node cannot use the directory; missing while it can. */
+	/*
+	 * Why a node cannot use the backup directory. The property exists only
+	 * while that is so.
+	 */
 	BACKUP_PROPERTY_STORAGE,
 	BACKUP_PROPERTY_OPTIONS, /* struct backup_options; since 0.8.0 */
 	BACKUP_PROPERTY_PROVING, /* struct backup_proving; since 0.8.0 */
@@ -39,9 +45,12 @@ enum backup_property {
 const char *backup_property_name(enum backup_property property,
     const char *database, const char *node, char ret_name[BACKUP_TEXT_MAX]);
 
-/* "proofs=/scratch full-every=7 archive-within=60".  The options have their own
- * property, because release 0.7.0 drops unknown words when it rewrites the
- * configuration.  All zeros are the defaults. */
+/*
+ * The optional settings of backups, stored as "proofs=/scratch full-every=7
+ * archive-within=60". They have their own property, because GaussHA 0.7.0 drops
+ * unknown words when it rewrites struct backup_config. A zeroed struct has the
+ * defaults.
+ */
 struct backup_options {
 	bool skips_proofs;
 	/* Where a backup is unpacked for its proof, a trial restore; "" for
@@ -61,24 +70,33 @@ bool backup_proofs_parse(const char *text, struct backup_options *options);
 /* Returns the text that backup_proofs_parse() accepts. */
 const char *backup_proofs_text(const struct backup_options *options);
 
-/* A missing or invalid word leaves its default. */
+/*
+ * Parses the options' property. An option that is missing or invalid gets its
+ * default.
+ */
 void backup_options_parse(const char *text, struct backup_options *ret_options);
 void backup_options_format(
     const struct backup_options *options, char ret_text[BACKUP_TEXT_MAX]);
 bool backup_options_equal(
     const struct backup_options *a, const struct backup_options *b);
 
-/* "directory=/mnt instance=db keep=7 at=02:00 since=1767225600"; without
- * "since" the schedule is off. */
+/*
+ * The configuration of backups, stored as "directory=/mnt instance=db keep=7
+ * at=02:00 since=1767225600". Without "since" the schedule is off.
+ */
 struct backup_config {
-	/* Has gs_probackup's catalog in "backup", and the WAL in "archive". */
+	/*
+	 * Its subdirectory "backup" has gs_probackup's catalog, and "archive"
+	 * has the WAL.
+	 */
 	char directory[BACKUP_DIRECTORY_MAX];
 	char instance[BACKUP_NAME_MAX]; /* gs_probackup's --instance */
-	unsigned keep;   /* number of good full backups to keep */
-	unsigned minute; /* start as minute of the day, in local time */
-	int64_t since_s; /* when the schedule was turned on */
-	bool is_off;     /* the schedule is turned off */
-	struct backup_options options; /* from their own property */
+	unsigned keep; /* number of good full backups to keep */
+	/* When the daily backup starts, in minutes after local midnight. */
+	unsigned minute;
+	int64_t since_s;               /* when the schedule was turned on */
+	bool is_off;                   /* the schedule is turned off */
+	struct backup_options options; /* stored in BACKUP_PROPERTY_OPTIONS */
 };
 
 /* The path becomes part of a shell command in postgresql.conf, so it must be
@@ -102,57 +120,82 @@ enum backup_event {
 	BACKUP_EVENT_TABLESPACE, /* a later backup lacks a tablespace */
 };
 
-/* Times are in seconds since 1970, and 0 for never. */
+/*
+ * The results of the backups so far. Times are in seconds since 1970, and 0 for
+ * never.
+ */
 struct backup_result {
 	int64_t good_s; /* the start of the newest good backup */
 	int64_t took_s; /* its duration */
 	enum backup_event event;
-	/* The last attempt; ended_s is 0 while it runs. */
+	/*
+	 * When the last attempt to make a backup began and ended; ended_s is 0
+	 * while it runs.
+	 */
 	int64_t begun_s, ended_s;
 	char node[BACKUP_NAME_MAX];
-	char failure[BACKUP_TEXT_MAX]; /* "" if it has succeeded */
-	/* The time of the first failure since the last success, or since the
-	 * primary's last attempt. Since 0.8.0. */
+	/* Why the last attempt has failed; "" if it has succeeded. */
+	char failure[BACKUP_TEXT_MAX];
+	/*
+	 * When the present series of failed backups began. A success, or an
+	 * attempt on the primary, starts the count anew. Since 0.8.0.
+	 */
 	int64_t failing_s;
 };
 
-/* Members that the text lacks are zero. */
+/* Parses the result's property. Members that the text lacks are zero. */
 void backup_result_parse(const char *text, struct backup_result *ret_result);
 
-/* The failure is shortened to fit. */
+/* Formats the result's property. result->failure is truncated to fit. */
 void backup_result_format(
     const struct backup_result *result, char ret_text[BACKUP_TEXT_MAX]);
 
-/* The state of the proofs, which restore a backup on trial. It has its own
- * property, because a proof runs in parallel with backups, including those of
- * release 0.7.0. */
+/*
+ * The state of the "proofs": trial restores that test a backup. It has its own
+ * property, because a proof runs in parallel with backups, which may be made by
+ * GaussHA 0.7.0.
+ */
 struct backup_proving {
 	int64_t proven_s; /* the start of the newest proven backup */
-	int64_t
-	    waits_s; /* since when a backup awaits its proof; 0: none does */
+	/*
+	 * Since when a backup has been waiting for its trial restore; 0:
+	 * none is.
+	 */
+	int64_t waits_s;
 	bool has_failed; /* the last proof showed a bad backup */
 	bool lacks_room; /* no node has room for a proof */
-	/* The attempts that reached no verdict; times as in struct
-	 * backup_result. */
+	/*
+	 * The times of trial restores that could not tell whether the backup is
+	 * good; they mean the same as in struct backup_result.
+	 */
 	int64_t begun_s, ended_s, failing_s;
 	char node[BACKUP_NAME_MAX];
 	char cramped[48]; /* the ids of the nodes without room: "(1)(3)" */
-	/* The newest good backup and the hash of the proofs' directory, to
-	 * which those attempts refer. */
+	/*
+	 * The start time of the backup that those trial restores tried, and a
+	 * hash of the directory in which they ran.
+	 */
 	int64_t good_s, place;
-	/* Why the last proof has failed, or else why the last attempt reached
-	 * no verdict. */
+	/*
+	 * Why the last trial restore has failed, or else why the last attempt
+	 * could not tell whether the backup is good.
+	 */
 	char failure[BACKUP_TEXT_MAX];
 };
 
 void backup_proving_parse(const char *text, struct backup_proving *ret_proving);
 
-/* The failure is shortened to fit. */
+/*
+ * Formats the property of the trial restores. proving->failure is truncated to
+ * fit.
+ */
 void backup_proving_format(
     const struct backup_proving *proving, char ret_text[BACKUP_TEXT_MAX]);
 
-/* Copies a sentence for a property's value, with "?" for each byte that is not
- * printable ASCII. */
+/*
+ * Appends a sentence to a property's value, with "?" for each byte that is not
+ * printable ASCII.
+ */
 void backup_text_append(char text[BACKUP_TEXT_MAX], const char *sentence);
 
 #endif

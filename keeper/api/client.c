@@ -23,22 +23,33 @@ struct client_frame {
 	struct request request;
 };
 
-/* One request, and the result of its thread. */
+/* One request to the keeper, and the result of the thread that sends it. */
 struct client_exchange {
 	struct client_frame frame;
 	size_t ntext; /* room for the text behind the answer */
 	pthread_t thread;
 	struct moment until;
-	int over;  /* an eventfd: the thread no longer uses this struct */
+	/*
+	 * An eventfd that the thread signals when it no longer uses this
+	 * struct.
+	 */
+	int over;
 	int error; /* errno; 0: there is an answer */
 	bool is_connected;
-	struct socket_holder impostor; /* untrusted listener; uid 0: none */
+	/*
+	 * An untrusted process that listens on the keeper's socket; uid 0:
+	 * none.
+	 */
+	struct socket_holder impostor;
 	struct qb_ipc_response_header header;
 	struct answer answer;
 	char text[];
 };
 
-/* The thread of a request that timed out. There is at most one. */
+/*
+ * The request that timed out and whose thread may still run. There is at most
+ * one.
+ */
 static struct client_exchange *hanging;
 
 /* Returns false, with exchange->error set, if no trusted process listens. */
@@ -62,10 +73,11 @@ find_keeper(struct client_exchange *exchange, char name[KEEPER_SOCKET_NAME_MAX],
 }
 
 /*
- * Connects to the keeper. The process that listens is checked first, because
- * libqb opens files that it names. That needs a connection of its own, because
- * libqb hides its socket. But a keeper binds its name only once: if the same
- * process has the name before and after, libqb is connected to that process.
+ * Connects to the keeper. First checks which process listens on the socket,
+ * because libqb opens files whose names that process sends. The check needs a
+ * connection of its own, because libqb hides its socket. A keeper binds the
+ * socket's name only once, so if the same process has the name before and after
+ * libqb connects, libqb is connected to that process.
  */
 static qb_ipcc_connection_t *
 connect_once(struct client_exchange *exchange, size_t size)
@@ -90,9 +102,9 @@ connect_once(struct client_exchange *exchange, size_t size)
 }
 
 /*
- * libqb does not wait while the keeper's queue is full, and any local user can
- * fill it. find_keeper() does wait, until there was room, so this loop does not
- * spin.
+ * Retries while the listen queue of the keeper's socket is full, because libqb
+ * does not wait then, and any local user can fill that queue. The loop does not
+ * spin: find_keeper() blocks until the queue has room.
  */
 static qb_ipcc_connection_t *
 connect_to_keeper(struct client_exchange *exchange, size_t size)
@@ -173,8 +185,10 @@ start_exchange(
 		      request_used_size(request));
 	exchange->frame.request = *request;
 	exchange->frame.request.version = REQUEST_VERSION;
-	/* Limit malloc() to one arena: another one for the thread would cost
-	 * more than its work. */
+	/*
+	 * Limit malloc() to one arena: creating a second arena would take
+	 * longer than the thread's work.
+	 */
 	(void)mallopt(M_ARENA_MAX, 1);
 	exchange->over = eventfd(0, EFD_CLOEXEC);
 	error = exchange->over < 0 ? errno
@@ -201,7 +215,8 @@ await_exchange(struct client_exchange *exchange, struct moment deadline)
 }
 
 /*
- * Waits for the thread of the former request. Returns false if it still hangs.
+ * Waits for the thread of an earlier request that timed out. Returns false if
+ * that thread still hangs.
  */
 static bool
 await_former(struct moment deadline)
@@ -314,7 +329,10 @@ void
 client_await_checkpoint(const char *database, struct moment deadline)
 {
 	while (is_checkpoint_running(database, deadline)) {
-		/* A request at the deadline would get no answer. */
+		/*
+		 * Give up shortly before the deadline, because a later request
+		 * would have no time for its answer.
+		 */
 		if (moment_left_ms(deadline, moment_now()) <= 2L * AGAIN_MS) {
 			log_warning("The stop will take long: the checkpoint "
 				    "before it has not ended in time");

@@ -5,8 +5,8 @@
  *
  * Every call returns by its deadline, even if the keeper is stopped or hangs: a
  * thread sends the request and receives the reply, and the next call first
- * waits for that thread. A child process instead would cost a millisecond for
- * each of the requests of a failover.
+ * waits for that thread. A child process instead of the thread would add a
+ * millisecond to each request, and a failover needs several.
  */
 #ifndef KEEPER_API_CLIENT_H
 #define KEEPER_API_CLIENT_H
@@ -16,7 +16,10 @@
 #include "keeper/api/request.h"
 #include "lib/moment.h"
 
-/* The reason for CLIENT_NO_KEEPER if this user may not connect. */
+/*
+ * The message that client_ask() returns with CLIENT_NO_KEEPER if this user may
+ * not connect.
+ */
 #define CLIENT_DENIED                                                          \
 	"only root and members of haclient may ask the keeper (gausshad): run this as root"
 
@@ -36,13 +39,15 @@ enum client_outcome client_ask(const struct request *request,
 
 /*
  * client_await_checkpoint() has the primary write a checkpoint while it still
- * serves. Agents call this before they stop it or remove the virtual address,
- * so that clients wait for less time.
+ * serves. Agents call it before they stop the primary or remove the virtual IP,
+ * so that the shutdown has less to write and the outage is shorter.
  */
 
-/* database "" means all databases of this node. Returns at once if none of them
- * is primary, and at the latest at the deadline; the stop then writes the
- * rest. */
+/*
+ * `database` "" means all databases of this node. Returns at once if none of
+ * them is primary, and at the latest at the deadline; the shutdown then writes
+ * the remaining buffers.
+ */
 void client_await_checkpoint(const char *database, struct moment deadline);
 
 #endif

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * findings.h - a list of what is wrong, or can be improved.  Pure.
+ * findings.h - a list of what is wrong, or can be improved. Pure.
  *
  * The keeper makes one list for each database, in
  * keeper/features/status/diagnosis.c. The status, the metrics and gaussha check
- * are views of it, and gaussha check adds what it finds on the hosts.
+ * all show that list, and gaussha check adds what it finds on the hosts.
  */
 #ifndef KEEPER_API_FINDINGS_H
 #define KEEPER_API_FINDINGS_H
@@ -25,19 +25,27 @@ enum severity {
  * of gaussha check is IN_CHECK_RULES. The other places exist because earlier
  * releases have shown findings there. */
 enum finding_place {
-	/* gaussha check has a rule for it, and ignores the keeper's finding. */
+	/*
+	 * gaussha check raises this finding by its own rule, and ignores the
+	 * keeper's.
+	 */
 	IN_CHECK_RULES = 1 << 0,
-	/* "remarks" in the status has the sentence and the remedy. */
+	/*
+	 * The status shows the finding's sentence and its remedy under
+	 * "remarks".
+	 */
 	IN_REMARKS = 1 << 1,
-	/* "remarks" has only the sentence. */
+	/* The status shows only the sentence under "remarks". */
 	IN_BARE_REMARKS = 1 << 2,
-	/* The JSON status has it in "warnings" under the key "content",
-	 * "service", "wal" or "region". */
+	/*
+	 * For the next four, the JSON status has the finding in "warnings",
+	 * under the key "content", "service", "wal" or "region".
+	 */
 	IN_CONTENT = 1 << 3,
 	IN_SERVICE = 1 << 4,
 	IN_WAL = 1 << 5,
 	IN_REGION = 1 << 6,
-	/* The status has the fact under a key of its own. */
+	/* The status shows the underlying fact under a JSON key of its own. */
 	IN_OWN_KEY = 1 << 7,
 };
 
@@ -57,13 +65,14 @@ const struct finding_kind *finding_kind_named(const char *id);
 
 #define FINDING_ID_MAX 40
 #define REMEDY_MAX     512
-/* enough for all faults of CIB_THINGS_MAX resources */
+/* Enough for all findings about CIB_THINGS_MAX resources. */
 #define FINDINGS_MAX 1024
 
 struct finding {
 	char id[FINDING_ID_MAX]; /* "" if it has none */
 	enum severity severity;
-	bool is_accepted; /* by an administrator */
+	/* An administrator has accepted it with gaussha accept. */
+	bool is_accepted;
 	char subject[64]; /* "corosync", or the name of a resource */
 	char node[64];    /* the node that it is about, or "" */
 	struct why what;
@@ -76,7 +85,8 @@ struct findings {
 };
 
 /*
- * These add a finding without a remedy, and return NULL if the list is full.
+ * The next three functions add a finding without a remedy. They return it, or
+ * NULL if the list is full.
  */
 
 /* For the keeper.  node is "" if the finding is about the whole database. */
@@ -89,7 +99,10 @@ struct finding *findings_raise(struct findings *findings, enum finding_id id,
     const char *subject, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
-/* Without an id: a check that has passed, or a command's precondition. */
+/*
+ * Adds a finding without an id: a check that has passed, or a command's
+ * precondition.
+ */
 struct finding *findings_add(struct findings *findings, enum severity severity,
     const char *subject, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
@@ -104,23 +117,30 @@ bool finding_is(const struct finding *finding, enum finding_id id);
 const struct finding *findings_find(
     const struct findings *findings, enum finding_id id);
 
-/* An id is accepted while the cluster property with this prefix, followed by
- * the id, is set. */
+/*
+ * A finding counts as accepted by the administrator while a cluster property is
+ * set whose name is this prefix followed by the finding's id.
+ */
 #define FINDING_ACCEPTED_PREFIX "gaussha-accepted-"
 
-/* Marks the warnings and notes whose property is set.  A fault is never
- * accepted. */
+/*
+ * Sets is_accepted in each warning and note whose cluster property
+ * (FINDING_ACCEPTED_PREFIX) is set. A fault is never accepted.
+ */
 void findings_mark_accepted(struct findings *findings,
     bool (*is_set)(const void *context, const char *property),
     const void *context);
 
-/* Accepted findings are not counted. */
+/* Counts the findings of this severity, except for accepted ones. */
 unsigned findings_count(
     const struct findings *findings, enum severity severity);
 
 const char *findings_severity(enum severity severity);
 
-/* A severity of a later release counts as a warning. */
+/*
+ * Parses a severity's name. An unknown name, as from a later GaussHA version,
+ * counts as a warning.
+ */
 enum severity findings_parse_severity(const char *text);
 
 #endif

@@ -63,7 +63,10 @@ receive(int fd, const struct sockaddr_un *address, char *text, size_t size)
 	const struct timeval timeout = { .tv_sec = TIMEOUT_S };
 	ssize_t n;
 
-	/* connect() waits while the keeper's queue is full. */
+	/*
+	 * Both timeouts are needed: connect() blocks while the socket's listen
+	 * queue is full, and SO_SNDTIMEO limits that.
+	 */
 	if (setsockopt(
 		fd, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof(timeout)) != 0 ||
 	    setsockopt(

@@ -4,9 +4,9 @@
  * read-only status sockets.
  *
  * Any local user can bind the usual name while no keeper runs, so clients check
- * which user's process listens (socket_holder.h). If that name is taken, the
- * keeper listens under a second one, random, which it writes to a file in a
- * directory of root.
+ * which user's process listens (socket_holder.h). If the usual name is taken,
+ * the keeper listens under a random second name, which it writes to a file that
+ * only root can change.
  */
 #ifndef KEEPER_API_KEEPER_SOCKET_H
 #define KEEPER_API_KEEPER_SOCKET_H
@@ -20,7 +20,10 @@
 #define KEEPER_SOCKET_USUAL    "gaussha"
 #define KEEPER_SOCKET_NAME_MAX 48
 
-/* Returns false if there is no second name. */
+/*
+ * Reads the random name under which the keeper listens if its usual one is
+ * taken. Returns false if there is none.
+ */
 bool keeper_socket_read_second(char name[KEEPER_SOCKET_NAME_MAX]);
 
 /* These choose a random second name, and write it to its file. Both return 0 or
@@ -31,23 +34,35 @@ int keeper_socket_write_second(const char *name);
 void keeper_socket_remove_second(void);
 
 /*
- * The status sockets provide the keeper's status without the rights that
- * requests of client.h need.
+ * The status sockets provide the keeper's status to users who may not send the
+ * requests of client.h.
  *
  * The keeper sends the status of all databases, as JSON and in one message, to
  * each client that connects. It reads nothing from the client.
  */
 
-/* Its mode admits root and members of the group gaussha-status. */
+/*
+ * The file mode of this socket admits root and members of the group
+ * gaussha-status.
+ */
 #define STATUS_SOCKET_PATH OWN_DIRECTORY_RUN "/status.socket"
-/* The same status for the group gaussha-balancer, which only the health service
- * has, so that other readers cannot fill its queue. */
+/*
+ * This socket sends the same status, to the group gaussha-balancer. Only the
+ * health service is in that group, so other readers cannot fill the socket's
+ * queue.
+ */
 #define STATUS_SOCKET_HEALTH_PATH OWN_DIRECTORY_RUN "/health.socket"
-/* Sends the history instead, to the group gaussha-status.  Since 0.6.0. */
+/*
+ * This socket sends the history instead of the status, to the group
+ * gaussha-status. Since 0.6.0.
+ */
 #define STATUS_SOCKET_HISTORY_PATH OWN_DIRECTORY_RUN "/history.socket"
 
-/* Returns the length of the text, without the terminating NUL; 0 if the keeper
- * did not answer within five seconds; -errno if connect() was refused. */
+/*
+ * These read the JSON text from a status socket. They return its length without
+ * the terminating NUL; 0 if the keeper did not answer within five seconds;
+ * -errno if connect() was refused.
+ */
 ssize_t keeper_socket_read_status(char *text, size_t size);
 ssize_t keeper_socket_read_history(char *text, size_t size);
 

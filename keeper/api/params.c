@@ -568,7 +568,10 @@ params_metadatabase_fits(const struct opengauss_params *params, struct why *why)
 	return false;
 }
 
-/* The checks in addition to those of the parameters' rows. */
+/*
+ * Checks that a row of opengauss_params cannot express, each with the names of
+ * the parameters that it reads.
+ */
 static const struct {
 	const char *names;
 	bool (*fits)(const struct opengauss_params *params, struct why *why);

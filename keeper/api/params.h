@@ -17,7 +17,8 @@ struct why;
 struct opengauss_params {
 	const char *datadir;
 	const char *gausshome;
-	const char *user; /* "": the last user, or the directory's owner */
+	/* "": the user that ran it last, or the data directory's owner. */
+	const char *user;
 	unsigned port;    /* 0: the port in postgresql.conf */
 	const char *mode; /* "full" or "lite" */
 	unsigned sync_standbys;
@@ -27,7 +28,7 @@ struct opengauss_params {
 	const char *zones;      /* "az1@north,az2@north,az3@south" */
 	const char *sync_zones; /* "az1=2/1,az2=1" */
 	const char *cascades;   /* "n7,n9" */
-	/* lists of nodes */
+	/* Each is a list of node names. */
 	const char *never_sync, *never_promoted, *promoted_last;
 	unsigned degraded_tries;
 	const char *rebuild; /* "auto", "keep" or "never" */
@@ -42,13 +43,20 @@ struct opengauss_params {
 	unsigned disk_warning, read_only_at,
 	    wal_limit;            /* in percent; 0: never */
 	const char *metadatabase; /* libpq connection string, or "" */
-	/* A stop leaves the server running; see agents/opengauss/release.h. */
+	/*
+	 * The demote and stop actions leave the server running; see
+	 * agents/opengauss/release.h.
+	 */
 	bool release;
 	const char *envfile;      /* "": the owner's ~/.bashrc */
 	const char *local_access; /* "all", "vip" or "owner" */
 	const char *replication_access;
 	const char *regions; /* gauss/settings/regions.h; "": none */
-	unsigned restored;   /* gauss/markers/restore_files.h; 0: never */
+	/*
+	 * The time of the last gaussha restore (gauss/markers/restore_files.h);
+	 * 0: never.
+	 */
+	unsigned restored;
 	const char *upgrade; /* gauss/upgrade.h; "": none */
 };
 
@@ -60,15 +68,20 @@ extern const struct param opengauss_params[OPENGAUSS_NPARAMS];
  * openGauss. */
 bool params_are_lite(const struct opengauss_params *params);
 
-/* Returns "" if lease=soft. */
+/* Returns the parameter watchdog_device, or "" if lease=soft. */
 const char *params_watchdog(const struct opengauss_params *params);
 
-/* Checks that the values are consistent with each other; the table checks each
- * value by itself. Returns false and sets *why otherwise. */
+/*
+ * Checks that the parameters are consistent with each other; opengauss_params
+ * only checks each value by itself. Returns false and sets *why if they are
+ * not.
+ */
 bool params_fit(const struct opengauss_params *params, struct why *why);
 
-/* Checks the parameter metadatabase. An invalid value does not prevent any
- * action. */
+/*
+ * Checks the parameter metadatabase. params_fit() skips it, so that an invalid
+ * value does not make the agent's actions fail.
+ */
 bool params_metadatabase_fits(
     const struct opengauss_params *params, struct why *why);
 

@@ -14,12 +14,16 @@
 
 struct wire_packet;
 
-/* Small, so that a piece does not delay the keepers' packets. */
+/*
+ * The most bytes of a file in one packet. It is small, so that a transfer does
+ * not delay the keepers' other packets.
+ */
 #define PART_CODE_PIECE_MAX 16000
 #define PART_CODE_MAX       16384
 
 enum part_code_kind {
-	PART_CODE_COLLECT = 38, /* to all keepers */
+	/* Asks all keepers to collect their node's part. */
+	PART_CODE_COLLECT = 38,
 	/* These are sent in the process group of one transfer
 	 * (part_transfer.h). */
 	PART_CODE_WANT,
@@ -29,11 +33,12 @@ enum part_code_kind {
 
 struct part_message {
 	enum part_code_kind kind;
-	uint32_t id, from_s, to_s; /* COLLECT */
-	uint32_t offset;           /* WANT, PIECE */
-	uint32_t size, nbytes;     /* PIECE: sizes of the file and this piece */
+	/* PART_CODE_COLLECT: the report's id and time span. */
+	uint32_t id, from_s, to_s;
+	uint32_t offset; /* PART_CODE_WANT, _PIECE: the position in the file */
+	uint32_t size, nbytes; /* PIECE: sizes of the file and this piece */
 	unsigned char bytes[PART_CODE_PIECE_MAX];
-	struct why why; /* FAILED */
+	struct why why; /* for PART_CODE_FAILED */
 };
 
 /* Returns the size of the packet, or 0 if it does not fit. */

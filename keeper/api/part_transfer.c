@@ -32,7 +32,10 @@ on_message(void *context, uint32_t nodeid, const void *bytes, size_t nbytes)
 	uint32_t own = group_nodeid(transfer->group);
 	struct wire_packet packet;
 
-	/* The sender serves any node; the receiver accepts only the sender. */
+	/*
+	 * The sender accepts packets from any other node; the receiver only
+	 * from the sender.
+	 */
 	if (nodeid == own ||
 	    (own != transfer->sender && nodeid != transfer->sender) ||
 	    wire_open(bytes, nbytes, &packet) != WIRE_GOOD)

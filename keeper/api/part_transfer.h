@@ -17,7 +17,10 @@
 #include "keeper/api/part_code.h"
 #include "lib/moment.h"
 
-/* Time for a node to collect its part, and for the whole report. */
+/*
+ * The time limits for one node to collect its part of gaussha report, and for
+ * the whole report.
+ */
 #define PART_TRANSFER_COLLECT_MS 120000
 #define PART_TRANSFER_ALL_MS     300000
 #define PART_TRANSFER_SIZE_MAX   (32 * 1024 * 1024)
@@ -25,14 +28,21 @@
 struct part_transfer {
 	struct group *group;        /* NULL: not open */
 	bool (*is_cancelled)(void); /* optional, set by the caller */
-	struct part_message *input; /* optional, set by the sender */
+	/*
+	 * Optional, set by the sender: the buffer for
+	 * part_transfer_await_input().
+	 */
+	struct part_message *input;
 	uint32_t sender;
 	bool has_peer, had_peer;
 	bool has_message, has_input;
 	struct part_message message;
 };
 
-/* id identifies the report or the call; node is the sending node. */
+/*
+ * Joins the process group of one transfer. `id` identifies the report or the
+ * remote command; `node` is the sending node.
+ */
 bool part_transfer_open(struct part_transfer *transfer, uint32_t id,
     uint32_t node, struct why *why);
 void part_transfer_close(struct part_transfer *transfer);
@@ -41,8 +51,10 @@ void part_transfer_close(struct part_transfer *transfer);
 bool part_transfer_await_peer(
     struct part_transfer *transfer, struct moment deadline);
 
-/* Before it fetches, the receiver may send a text of at most one piece.  The
- * sender gets it in *transfer->input. */
+/*
+ * Before it fetches the file, the receiver may send a text of at most
+ * PART_CODE_PIECE_MAX bytes. The sender gets that text in *transfer->input.
+ */
 bool part_transfer_send_input(struct part_transfer *transfer, const char *text,
     struct moment deadline, struct why *why);
 bool part_transfer_await_input(
@@ -52,8 +64,10 @@ bool part_transfer_await_input(
 bool part_transfer_fetch(struct part_transfer *transfer, int fd,
     struct moment deadline, struct why *why);
 
-/* Answers the receiver until it leaves: with the file, or with *failure if fd
- * is negative. */
+/*
+ * Answers the receiver's requests until the receiver leaves the process group:
+ * with pieces of the file fd, or with *failure if fd is negative.
+ */
 void part_transfer_serve(struct part_transfer *transfer, int fd,
     const struct why *failure, struct moment deadline);
 

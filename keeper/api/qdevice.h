@@ -4,9 +4,9 @@
  * node, REQUEST_VOTE_STATUS of request.h. They are exchanged several times a
  * second, and at once when corosync forms another ring.
  *
- * The device votes for half of the nodes only on the basis of the keeper's
- * answer, and the keeper acts on such a vote only when the device permits it.
- * All values have a fixed size.
+ * The device votes for a partition with exactly half of the nodes only on the
+ * basis of the keeper's answer, and the keeper acts on such a vote only when
+ * the device permits it. All values have a fixed size.
  */
 #ifndef KEEPER_API_QDEVICE_H
 #define KEEPER_API_QDEVICE_H
@@ -21,7 +21,8 @@
 /* Identifies the situation in which an administrator confirms that other nodes
  * are off. The confirmation is void once any of these values has changed. */
 struct qdevice_occasion {
-	uint64_t epoch; /* identifies a run of the device; 0: none */
+	/* Identifies a run of the quorum device's process; 0: none. */
+	uint64_t epoch;
 	struct ring ring;
 	uint64_t view; /* the last installed view */
 	uint32_t turn;
@@ -40,8 +41,9 @@ enum qdevice_off {
 	QDEVICE_OFF_UNKNOWN, /* the node is not configured */
 	QDEVICE_OFF_MAY_BE_SAID,
 	QDEVICE_OFF_IS_HERE,
-	QDEVICE_OFF_NOT_NEEDED,  /* this partition already has the vote */
-	QDEVICE_OFF_NO_HELP,     /* it would not get the vote even so */
+	QDEVICE_OFF_NOT_NEEDED, /* this partition already has the vote */
+	/* This partition would not get the vote even with the confirmation. */
+	QDEVICE_OFF_NO_HELP,
 	QDEVICE_OFF_LIVES,       /* the node gave a sign of life */
 	QDEVICE_OFF_NOT_IN_VIEW, /* the last view did not include the node */
 	QDEVICE_OFF_NOT_SEEN, /* this keeper did not see the last view active */
@@ -49,7 +51,10 @@ enum qdevice_off {
 
 /* Whether the gateways relay messages between the nodes. */
 enum qdevice_relay {
-	/* Sent by older devices, which set the node attribute themselves. */
+	/*
+	 * Sent by quorum devices of older GaussHA versions, which set the node
+	 * attribute about the relay themselves.
+	 */
 	QDEVICE_RELAY_UNKNOWN,
 	QDEVICE_RELAY_OFF,
 	QDEVICE_RELAY_NOT_TRIED, /* no other node is in the ring */
@@ -71,17 +76,18 @@ struct qdevice_foreign {
 	uint8_t mac[QDEVICE_MAC];
 };
 
-/* Sent by the device. */
+/* The quorum device's message to the keeper. */
 struct qdevice_vote {
 	struct ring ring; /* the ring of this vote */
 	/*
-	 * The partition has the vote and may act on it: it has more than half
-	 * of the nodes or of the last installed view, or it has half of them
-	 * and no missing node can hold a lease any more. Once true for a ring,
-	 * this remains true, even if the device exits.
+	 * The partition has the device's vote, and the keeper may act on it.
+	 * That requires more than half of the nodes or of the last installed
+	 * view, or else exactly half while no missing node can hold a lease any
+	 * more. Once true for a ring, this remains true, even if the device
+	 * exits.
 	 */
 	bool may_act;
-	uint8_t relay; /* enum qdevice_relay; was padding */
+	uint8_t relay; /* enum qdevice_relay; older devices send 0 */
 	/* Configured gateways, and how many answer. */
 	uint32_t ngateways, nanswering;
 	bool has_gateway; /* enough gateways answer */
@@ -94,7 +100,11 @@ struct qdevice_vote {
  * milliseconds at the time of the keeper's answer. */
 struct qdevice_echo {
 	uint32_t node;
-	uint32_t installation; /* cpg/roster.h; 0: unknown. Was padding. */
+	/*
+	 * That node's identity (cpg/roster.h); 0: unknown, as from older
+	 * keepers.
+	 */
+	uint32_t installation;
 	/* Time since that node last acknowledged a lease of this node while the
 	 * last installed view was active. Never less than the real age. */
 	int64_t received_ms;
@@ -103,11 +113,14 @@ struct qdevice_echo {
 	int64_t sent_ms;
 };
 
-/* Sent by the keeper, for all its databases. They normally have the same view;
- * if not, is_complete is false. */
+/*
+ * The keeper's reply to the quorum device. It covers all databases of the node,
+ * which normally have the same view; if not, is_complete is false.
+ */
 struct qdevice {
-	struct ring ring; /* of the keepers' group; seq 0: not a member */
-	uint64_t view;    /* the last installed view, on disk; 0: none */
+	/* The ring of the keepers' group; seq 0: this keeper is no member. */
+	struct ring ring;
+	uint64_t view; /* the last installed view, on disk; 0: none */
 	uint32_t nmembers;
 	uint32_t members[QDEVICE_NODES_MAX];
 	/* Since its start, the keeper has received confirmation that all
@@ -117,16 +130,18 @@ struct qdevice {
 	bool is_active; /* the view is active in this ring now */
 	uint64_t record_view, record_seq;
 	bool has_primary; /* this node is the primary in the record */
-	/* Bit i: the node of echoes[i] was fenced after the last time that this
-	 * node could have acknowledged its lease, or has exceeded the time for
-	 * which it may serve out of contact (fencing/lease_pair.h). Was
-	 * padding, so older keepers send 0. */
+	/*
+	 * Bit i is set if the node of echoes[i] cannot serve any more: it was
+	 * fenced after this node could last have acknowledged its lease, or it
+	 * has exceeded the time for which it may serve out of contact
+	 * (fencing/lease_pair.h). Older keepers send 0.
+	 */
 	uint16_t fenced;
 	/* The duration of a lease; 0: unknown, so a partition with half of the
 	 * nodes gets no vote. */
 	int64_t lease_ms;
 	uint32_t nechoes;
-	/* This node's installation. Was padding, so older keepers send 0. */
+	/* This node's identity (cpg/roster.h). Older keepers send 0. */
 	uint32_t installation;
 	struct qdevice_echo echoes[QDEVICE_NODES_MAX];
 	/* The nodes that an administrator has confirmed to be off, and the

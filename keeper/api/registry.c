@@ -16,8 +16,10 @@
 
 #define FILE_NAME_MAX (WIRE_NAME_MAX + 16)
 
-/* This remains the version of the first release, which accepts no other value.
- * The member layout identifies a change of the format. */
+/*
+ * This string must stay "0.1.0", because a keeper of that version accepts no
+ * other value. A change of the format shows in registry_entry.layout instead.
+ */
 #define FORMAT "0.1.0"
 
 static const char *directory;
@@ -111,8 +113,10 @@ registry_is_revoked(const char *database)
 	return access(revoked, F_OK) == 0 && access(saved, F_OK) != 0;
 }
 
-/* Returns false if a text is not terminated. Only root can write the file, but
- * it may be damaged. */
+/*
+ * Returns false if a string of the registration lacks its NUL, or a count is
+ * too high. Only root can write the file, but it may be damaged.
+ */
 static bool
 is_whole(const struct request_registration *of)
 {

@@ -3,9 +3,9 @@
  * registry.h - stores the registrations of agents for the next keeper process.
  *
  * A restarted keeper must know at once which databases depend on its lease,
- * because their next monitor may come after the lease has ended. The directory
- * is emptied at boot. Another release can read the files if its REQUEST_VERSION
- * is the same.
+ * because their next monitor may come after the lease has ended. The files do
+ * not survive a boot. A keeper of another GaussHA version can read them if its
+ * REQUEST_VERSION is the same.
  */
 #ifndef KEEPER_API_REGISTRY_H
 #define KEEPER_API_REGISTRY_H
@@ -14,8 +14,10 @@
 
 struct request_registration;
 
-/* Without this call, nothing is stored and nothing is found. directory must
- * stay valid. */
+/*
+ * Sets the directory for the stored registrations; the string must stay valid.
+ * Without this call, nothing is stored and nothing is found.
+ */
 void registry_init(const char *directory);
 
 void registry_save(
@@ -23,11 +25,17 @@ void registry_save(
 
 void registry_forget(const char *database);
 
-/* For an agent that has stopped or released the database, but cannot reach the
- * keeper. Otherwise the database would stay registered until the next boot. */
+/*
+ * Marks the stored registration as void. An agent calls this if it has stopped
+ * or released the database, but cannot reach the keeper. Otherwise the database
+ * would stay registered until the next boot.
+ */
 void registry_revoke(const char *database);
 
-/* Returns true from registry_revoke() until the entry is saved or forgotten. */
+/*
+ * Returns true after registry_revoke(), until the next registry_save() or
+ * registry_forget() for this database.
+ */
 bool registry_is_revoked(const char *database);
 
 bool registry_load(

@@ -30,9 +30,11 @@ static const struct {
 	[REMOTE_COMMAND_TOLERATE] = { { "gaussha", "tolerate-part" }, 90000 },
 };
 
-/* The call is appended to the packet by which a keeper shows that it responds.
- * Older keepers ignore the extra data, but would log a new kind of packet as
- * unreadable. */
+/*
+ * The call is appended to the packet SILENT_KEEPER_KIND_HERE, by which a keeper
+ * shows that it is alive. Older keepers ignore the extra data, but would log a
+ * new kind of packet as unreadable.
+ */
 size_t
 remote_command_put(
     unsigned char *buf, size_t size, const struct remote_call *call)

@@ -3,9 +3,9 @@
  * remote_command.h - the gaussha commands that root can run on another node,
  * and the packet that starts one. Since 0.6.0.
  *
- * Only the command's number is sent. The arguments of gaussha are fixed;
- * anything else that it needs comes from standard input, which it must
- * validate. cli/remote/remote.h is the client,
+ * Only the command's number is sent. Each number stands for fixed arguments of
+ * gaussha. Anything else that the command needs comes from standard input,
+ * which the command must validate. cli/remote/remote.h is the client,
  * keeper/features/nodes/remote_runner.h the server.
  */
 #ifndef KEEPER_API_REMOTE_COMMAND_H
@@ -18,32 +18,46 @@
 struct why;
 struct wire_packet;
 
-/* Different releases exchange these numbers, so they must not change. A new
- * command needs none, because it is sent in an envelope:
- * cli/remote/envelope.h. */
+/*
+ * Nodes with different GaussHA versions exchange these numbers, so they must
+ * not change. A new command needs no number, because it is sent by name with
+ * REMOTE_COMMAND_ENVELOPE: see cli/remote/envelope.h.
+ */
 enum remote_command {
 	REMOTE_COMMAND_CHECK,
-	/* These are used only if the sender or the receiver is of 0.6.0. */
+	/*
+	 * The next five are used only if the sender or the receiver runs
+	 * GaussHA 0.6.0.
+	 */
 	REMOTE_COMMAND_UPGRADE_REPORT,
 	REMOTE_COMMAND_UPGRADE_TASK,
 	REMOTE_COMMAND_SETTINGS,
 	REMOTE_COMMAND_SETTINGS_LIST, /* with a short timeout */
 	REMOTE_COMMAND_TOLERATE,
-	/* Since 0.7.0.  The timeout in seconds is added to this number. */
+	/*
+	 * Runs the command that is named in the input. The sender adds the
+	 * timeout in seconds to this number. Since 0.7.0.
+	 */
 	REMOTE_COMMAND_ENVELOPE = 0x100000,
 };
 
-/* The subcommand of gaussha that serves an envelope. */
+/* The subcommand of gaussha that REMOTE_COMMAND_ENVELOPE starts. */
 #define REMOTE_COMMAND_SUBCOMMAND "envelope"
 
-/* 0.6.0 refuses an envelope with these words. */
+/*
+ * A keeper's error message for a command number that it does not know contains
+ * these words. GaussHA 0.6.0 answers REMOTE_COMMAND_ENVELOPE so.
+ */
 #define REMOTE_COMMAND_UNKNOWN "does not have this command"
 
-/* Time for the keeper's child to join the transfer, on a busy host. */
+/*
+ * The caller waits this long for the other keeper's child process to join the
+ * transfer (part_transfer.h), which allows for a busy host.
+ */
 #define REMOTE_COMMAND_JOIN_MS 10000
 
 enum remote_state {
-	REMOTE_FAILED, /* for any other reason */
+	REMOTE_FAILED, /* failed for a reason that is not listed below */
 	REMOTE_RUNNING,
 	REMOTE_DONE,
 	REMOTE_OFFLINE,   /* the node is no member of Corosync's ring */
@@ -53,7 +67,8 @@ enum remote_state {
 };
 
 struct remote_call {
-	uint32_t id; /* of the transfer: part_transfer.h */
+	/* Identifies the transfer of the result: part_transfer.h. */
+	uint32_t id;
 	uint32_t node, command;
 };
 

@@ -6,7 +6,8 @@
  *
  * These are fcntl() record locks: the kernel names their holder, children do
  * not inherit them, and they end with the process. Until a new repairer has
- * them, it holds the lock of run_file_lock(), which it has inherited.
+ * taken these locks, it holds the lock of run_file_lock(), which it has
+ * inherited from the agent.
  */
 #ifndef KEEPER_API_REPAIRER_FILE_H
 #define KEEPER_API_REPAIRER_FILE_H
@@ -17,7 +18,10 @@
 #include "lib/moment.h"
 
 #define REPAIRER_FILE "repairer"
-/* Ends the sleep in repairer_run(). Other processes ignore this signal. */
+/*
+ * The signal that ends the repairer's sleep in repairer_run(). Processes ignore
+ * it by default, so it harms no other process.
+ */
 #define REPAIRER_WAKE SIGURG
 
 enum repairer_lock {
@@ -30,10 +34,15 @@ bool repairer_file_lock(
     int fd, enum repairer_lock lock, struct moment deadline);
 void repairer_file_unlock(int fd, enum repairer_lock lock);
 
-/* Does nothing if no repairer runs. */
+/*
+ * Sends the signal `number` to the repairer. Does nothing if no repairer runs.
+ */
 void repairer_file_signal(int fd, int number);
 
-/* For the keeper: ends the sleep in repairer_run(). */
+/*
+ * Called by the keeper: wakes this resource's repairer from its sleep in
+ * repairer_run().
+ */
 void repairer_file_wake(const char *directory, const char *resource);
 
 #endif

@@ -3,9 +3,9 @@
  * request.c - asserts the layout of a request at compile time, and encodes its
  * extension.
  *
- * Programs of different releases exchange these structs as raw bytes, and
- * registry.c stores the registration so. Any change before the extension needs
- * a new REQUEST_VERSION, which older programs refuse.
+ * Programs of different GaussHA versions exchange these structs as raw bytes,
+ * and registry.c stores the registration in the same form. Any change before
+ * the extension needs a new REQUEST_VERSION, which older programs refuse.
  */
 #include "keeper/api/request.h"
 
@@ -54,7 +54,10 @@ ASSERT_OFFSET(struct request_registration, sync_least, 2852);
 ASSERT_OFFSET(struct request_registration, nsync_targets, 2856);
 ASSERT_OFFSET(struct request_registration, sync_targets, 2860);
 
-/* These hold on x86_64 and aarch64. Some 32-bit ABIs align int64_t to 4. */
+/*
+ * These offsets hold on x86_64 and aarch64. Some 32-bit ABIs align int64_t to 4
+ * bytes.
+ */
 #ifdef __LP64__
 ASSERT_OFFSET(struct request, version, 0);
 ASSERT_OFFSET(struct request, kind, 4);

@@ -4,10 +4,9 @@
  * answers.
  *
  * Plain values of fixed size, between programs on one node. Some fields were
- * padding in an earlier release, whose programs send 0 there. No request
- * blocks: a client repeats it until the state is final.
- * request.c asserts the layout of a request.  A new value goes into its
- * extension.
+ * padding in older GaussHA versions, whose programs send 0 there. No request
+ * blocks: a client repeats its request until the answer is final. request.c
+ * asserts the layout of a request. A new value goes into request.extension.
  */
 #ifndef KEEPER_API_REQUEST_H
 #define KEEPER_API_REQUEST_H
@@ -38,7 +37,10 @@ enum request_kind {
 	 * node may be promoted.
 	 */
 	REQUEST_STAND_DOWN,
-	/* After a stop: the keeper stops watching, but keeps the record. */
+	/*
+	 * Sent after a stop action: the keeper stops watching the server, but
+	 * keeps the database's record.
+	 */
 	REQUEST_UNREGISTER,
 	/* A reload-agent action begins (agent_reload.h). The agent registers
 	 * only after it has examined the database; until then keepers must not
@@ -46,7 +48,10 @@ enum request_kind {
 	REQUEST_RELOAD,
 	/* Requests the permission to promote this node's database. */
 	REQUEST_GRANT_ASK,
-	/* Returns the state of that request. */
+	/*
+	 * Returns the state of the promotion that REQUEST_GRANT_ASK has
+	 * requested.
+	 */
 	REQUEST_GRANT_STATE,
 	/* The promotion was abandoned: gs_ctl has exited and its file
 	 * "failover" is removed. Has no effect if there is no grant. */
@@ -54,8 +59,11 @@ enum request_kind {
 	/* With request->flag, forbids promotions; without it, allows them
 	 * again. */
 	REQUEST_PAUSE,
-	/* Moves the primary to another node; "" selects the best. DONE when it
-	 * has begun; it then ends by itself, with or without success. */
+	/*
+	 * Moves the primary to request->node; "" selects the best standby. The
+	 * answer is DONE once the switchover has begun; it then ends by itself,
+	 * with or without success.
+	 */
 	REQUEST_SWITCHOVER,
 	/* Promotes request->node's database even if commits may be lost. */
 	REQUEST_FORCE,
@@ -71,87 +79,115 @@ enum request_kind {
 	REQUEST_VOTE_STATUS,
 	/*
 	 * An administrator confirms that request->node is off, and was off
-	 * before it could act alone. Send it first without request->flag, which
-	 * only returns the current occasion. Then send it with the flag and
-	 * that occasion. DONE: the quorum device is informed.
+	 * before it could act alone. Send the request first without
+	 * request->flag; the answer then only describes the present situation
+	 * in `occasion`. Then send it with the flag and that occasion. DONE:
+	 * the quorum device is informed.
 	 */
 	REQUEST_OFF,
-	/* Fences request->node. Repeat it until the answer is DONE, with the
-	 * proof as its sentence, or REFUSED; WAITING says what is awaited.
-	 * database is empty. */
+	/*
+	 * Fences request->node. Repeat the request until the answer is DONE or
+	 * REFUSED. answer->why has the proof for DONE, and what the keeper
+	 * waits for with WAITING. request->database is empty.
+	 */
 	REQUEST_FENCE,
 	/* Lists the configured nodes in the answer's text, one line each:
 	 * NAME,ID,on or off. "on" means that its keeper is in the group. */
 	REQUEST_FENCE_LIST,
-	/* Asks whether this node may have request->node fenced. Repeat it as
-	 * REQUEST_FENCE. */
+	/*
+	 * Asks whether this node may have request->node fenced by another
+	 * device. Repeat the request until the answer is DONE or REFUSED.
+	 */
 	REQUEST_FENCE_GATE,
 	/*
-	 * Requests the virtual IP request->address for this node. database is
-	 * the one that it belongs to, or "" for any that is registered here.
-	 * WAITING: another node may still have the address. If the keeper waits
-	 * for that node's lease to expire, around.primary has its name. The
-	 * client may report a fencing of that node in node and fenced_at_s;
-	 * that ends the wait too, if it came after the node's last echo.
+	 * Requests the virtual IP request->address for this node.
+	 * request->database is the database to which the address belongs, or ""
+	 * for any that is registered here. WAITING: another node may still have
+	 * the address. If the keeper waits for that node's lease to expire,
+	 * answer->around.primary has that node's name. The client may report a
+	 * fencing of that node in request->node and fenced_at_s. That ends the
+	 * wait too, if the fencing came after the node's last lease request.
 	 */
 	REQUEST_ADDRESS_ACQUIRE,
 	REQUEST_ADDRESS_LEFT, /* this node has removed the address */
 	/*
-	 * Another machine answers for request->address, which this node was
-	 * granted. Repeat it: WAITING names in around.primary a member that has
-	 * the address without permission and is about to remove it; DONE: no
-	 * member has it.
+	 * Reports that another machine answers for request->address, which the
+	 * keeper has granted to this node. Repeat the request while the answer
+	 * is WAITING: around.primary then names a member that has the address
+	 * without permission and is about to remove it. DONE: no member has the
+	 * address.
 	 */
 	REQUEST_ADDRESS_CONFLICT,
-	/* No cluster manages the database any more, so the next one that adopts
-	 * it under this name starts afresh. REFUSED while a node manages it. */
+	/*
+	 * No cluster manages the database any more, so the keepers forget it,
+	 * and a database that is later adopted under this name starts afresh.
+	 * REFUSED while a node manages it.
+	 */
 	REQUEST_RELEASE,
 	/* Requests a restart or rebuild (request->action) of request->node's
 	 * standby. A rebuild copies from the node request->address, if that is
 	 * set. DONE when the message was sent; see standby_task_request(). */
 	REQUEST_TASK,
-	/* The agent begins the task that REQUEST_TASK has requested for its
-	 * node. DONE: the sentence names the source of a rebuild; "" for the
-	 * primary. See standby_task_claim(). */
+	/*
+	 * The agent begins the restart or rebuild that REQUEST_TASK has
+	 * requested for its node. With DONE, answer->why names the node to
+	 * rebuild from, or is "" for the primary. See standby_task_claim().
+	 */
 	REQUEST_TASK_CLAIM,
 	/* A new machine replaces a node: every keeper changes the old address
 	 * (request->node) to the new one (request->address) in its database's
 	 * settings. */
 	REQUEST_NEW_PEER,
-	/* Returns the state of the server: struct seen_server. REFUSED if the
-	 * keeper has no recent one. */
+	/*
+	 * Returns the state of the server: struct seen_server. REFUSED if the
+	 * keeper has not observed the server recently.
+	 */
 	REQUEST_SERVER,
 	/* The primary here is about to be stopped, and should write a
 	 * checkpoint: WAITING while it does. database is "" for all. */
 	REQUEST_CHECKPOINT,
-	/* Requests the primary's settings for a node on which the database has
-	 * never run. action is the offset of the wanted piece. DONE: struct
-	 * primary_settings follows. WAITING: the keeper has requested it from
-	 * the other nodes. */
+	/*
+	 * Requests the primary's settings for a node on which the database has
+	 * never run. They are sent in pieces, and request->action is the offset
+	 * of the wanted piece. DONE: struct primary_settings follows. WAITING:
+	 * the keeper has requested that piece from the other nodes.
+	 */
 	REQUEST_SETTINGS,
-	/* All nodes must set the packet filter's rules of local_access=owner
-	 * for a database that has no resource yet. The request has owner, and
-	 * port and nnodes in its registration. WAITING until all nodes have
-	 * reported the rules. */
+	/*
+	 * Makes all nodes set the packet filter's rules of local_access=owner,
+	 * for a database that has no resource yet. The client fills in
+	 * request->owner, registration.port and registration.nnodes. WAITING
+	 * until all nodes have reported the rules.
+	 */
 	REQUEST_CLOSE,
-	/* The primary of term request->action takes no new writes for the next
-	 * request->deadline_ms: drain_run.h. */
+	/*
+	 * Makes the primary of term request->action accept no new writes for
+	 * the next request->deadline_ms: drain_run.h.
+	 */
 	REQUEST_DRAIN,
 	/* The other nodes collect their parts of a gaussha report
 	 * (part_transfer.h). request->action is the report's id, and
 	 * request->time_span the time that it covers. */
 	REQUEST_PARTS,
 	REQUEST_REGION, /* action: enum request_region */
-	/* Starts request->remote_call on another node: remote_command.h.
-	 * action: the id. One byte follows the answer: enum remote_state. */
+	/*
+	 * Starts request->remote_call on another node: remote_command.h.
+	 * request->action is the id of the call. One byte follows the answer:
+	 * enum remote_state.
+	 */
 	REQUEST_REMOTE,
-	/* Sent by a start action. DONE means that this start delays a failover;
-	 * see start_retry_delays_failover(). */
+	/*
+	 * Sent by a start action, to ask whether a failover is waiting for that
+	 * action to end. DONE means that it is; see
+	 * start_retry_delays_failover().
+	 */
 	REQUEST_FAILOVER_WAITS,
-	/* Asks for the node from which this node's standby would be rebuilt, or
+	/*
+	 * Asks for the node from which this node's standby would be rebuilt, or
 	 * with request->flag was last rebuilt. DONE: struct copy_source
-	 * follows. WAITING: there is no such node. REFUSED: it is in the other
-	 * region. */
+	 * follows. WAITING: there is no such node. REFUSED: that node is in the
+	 * other region.
+	 */
 	REQUEST_SOURCE,
 	/* The agent's rebuild has failed or is not permitted; REQUEST_TAG_ERROR
 	 * has the reason. With request->flag, an administrator's order to
@@ -163,12 +199,16 @@ enum answer_kind {
 	ANSWER_DONE = 1,
 	ANSWER_REFUSED, /* with a reason */
 	/* Answers to GRANT_ASK and GRANT_STATE: */
-	ANSWER_NO_GRANT, /* nothing was requested in this run of the keeper */
-	/* Repeat the request; the sentence says what is awaited. */
+	/* No promotion was requested since the keeper started. */
+	ANSWER_NO_GRANT,
+	/* Repeat the request; answer->why says what the keeper waits for. */
 	ANSWER_WAITING,
 	/* Promote now, with answer->term. */
 	ANSWER_GRANTED,
-	/* Stop promoting and demote; then send GRANT_OVER. */
+	/*
+	 * The grant is withdrawn: stop promoting, demote the server, and then
+	 * send REQUEST_GRANT_OVER.
+	 */
 	ANSWER_WITHDRAWN,
 	/* The database is the primary and its synchronous standbys are set, so
 	 * commits can be acknowledged. */
@@ -190,13 +230,15 @@ enum request_fence_action {
 };
 
 /*
- * These are the actions of REQUEST_REGION. With request->flag, a takeover or a
- * return is only checked.
+ * The values of request->action for REQUEST_REGION. With request->flag, the
+ * keeper only checks whether a takeover or a follow is allowed.
  */
 
 enum request_region {
-	/* For the agent: fills in answer->around, and returns the source of a
-	 * build in answer->why. */
+	/*
+	 * Sent by the agent. The keeper fills in answer->around, and returns
+	 * the source of a rebuild in answer->why.
+	 */
 	REQUEST_REGION_ROLE,
 	REQUEST_REGION_SWITCH,
 	REQUEST_REGION_TAKEOVER,
@@ -217,7 +259,10 @@ enum local_access {
 	LOCAL_ACCESS_ALL,
 	/* Users other than root and the owner must use the virtual address. */
 	LOCAL_ACCESS_VIP,
-	/* They cannot use the virtual address either. */
+	/*
+	 * Users other than root and the owner cannot use the virtual address
+	 * either.
+	 */
 	LOCAL_ACCESS_OWNER,
 };
 
@@ -239,13 +284,17 @@ struct request_sync_target {
 struct request_registration {
 	char node[REQUEST_NAME_MAX]; /* this node's name in Pacemaker */
 	char datadir[REQUEST_PATH_MAX - REGIONS_TEXT_MAX];
-	char regions[REGIONS_TEXT_MAX]; /* part of datadir before 0.5.0 */
+	/* Before 0.5.0, these bytes were the end of datadir. */
+	char regions[REGIONS_TEXT_MAX];
 	char gausshome[REQUEST_PATH_MAX - REPLICATION_ACCESS_MAX - 4];
 	char replication_access[REPLICATION_ACCESS_MAX];
-	uint32_t max_lag_bytes; /* 0: off; part of gausshome before 0.5.0 */
-	uint32_t port;          /* 0: the one in postgresql.conf */
-	/* The watchdog that resets the node if its keeper hangs; "": none,
-	 * leases are soft. */
+	/* 0: off. Before 0.5.0, these bytes were the end of gausshome. */
+	uint32_t max_lag_bytes;
+	uint32_t port; /* 0: the one in postgresql.conf */
+	/*
+	 * The watchdog device that resets the node if its keeper hangs; "" with
+	 * lease=soft.
+	 */
 	char watchdog[REQUEST_DEVICE_MAX];
 	char zone[REQUEST_NAME_MAX];
 	uint32_t zone_number, city_number; /* 0: none */
@@ -258,10 +307,14 @@ struct request_registration {
 	 * reported before the very first promotion. */
 	union {
 		uint32_t ndatabases;
-		uint32_t nnodes; /* CLOSE: how many must set the rules */
+		/* REQUEST_CLOSE: how many nodes must set the filter's rules. */
+		uint32_t nnodes;
 	};
-	/* Seconds within which a primary that died must be back to be promoted
-	 * in place; 0: another node takes over at once. */
+	/*
+	 * A primary that has died is promoted again on its own node if its
+	 * server is back within so many seconds; 0: another node takes over at
+	 * once.
+	 */
 	uint32_t revive_s;
 	/* If two primaries exist, the one with the lower term is killed unless
 	 * Pacemaker has stopped it within so many seconds. */
@@ -269,7 +322,10 @@ struct request_registration {
 	/* A primary that reaches fewer gateways than a standby hands over after
 	 * so many seconds; 0: never. */
 	uint32_t gateway_s;
-	/* A fault that no restart repairs, such as a full disk; "": none. */
+	/*
+	 * Describes a fault of this node that no restart repairs, such as a
+	 * full disk; "": none.
+	 */
 	char sick[REQUEST_SENTENCE_MAX];
 	bool wants_build; /* the agent wants to rebuild this standby */
 	/* Connection string of the metadatabase for the history, or "". */
@@ -287,52 +343,76 @@ struct request {
 	uint32_t kind;
 	char database[REQUEST_NAME_MAX];          /* the resource's name */
 	struct request_registration registration; /* REGISTER */
-	uint32_t deadline_ms; /* GRANT_ASK: the request expires after that */
+	/* REQUEST_GRANT_ASK: the request expires after this time. */
+	uint32_t deadline_ms;
 	/* One text, whose meaning depends on the kind of request. */
 	union {
-		/* GRANT_ASK, SWITCHOVER, FORCE, OFF, REGION: for the history */
+		/*
+		 * GRANT_ASK, SWITCHOVER, FORCE, OFF, REGION: the cause to be
+		 * entered in the history
+		 */
 		char cause[REQUEST_TEXT_MAX];
 		char owner[REQUEST_TEXT_MAX]; /* CLOSE: a user's name */
 		/* PARTS: "FROM TO", in seconds since 1970 */
 		char time_span[REQUEST_TEXT_MAX];
 		/* REMOTE: "NODE COMMAND", as numbers */
 		char remote_call[REQUEST_TEXT_MAX];
-		/* VOTE_STATUS: "NODE MAC" if another host answers for that
-		 * node's address; else "". */
+		/*
+		 * VOTE_STATUS: "NODE MAC" if another host answers ARP requests
+		 * for a missing node's address; else "".
+		 */
 		char foreign_host[REQUEST_TEXT_MAX];
 	};
 	char node[REQUEST_NAME_MAX]; /* SWITCHOVER, FORCE, FENCE, OFF, TASK */
-	/* FENCE: enum request_fence_action. TASK: enum request_task. REGISTER:
-	 * the enum content of data whose rebuild is held back, or 0, plus
-	 * CONTENT_RAN_ALONE. */
+	/*
+	 * The meaning depends on the kind of request. FENCE: enum
+	 * request_fence_action. TASK: enum request_task. REGISTER: if the
+	 * rebuild of this node's data is held back, the data's enum content,
+	 * else 0; CONTENT_RAN_ALONE may be added to either.
+	 */
 	uint32_t action;
-	char address[REQUEST_NAME_MAX]; /* ADDRESS_...; TASK: a node's name */
-	int64_t fenced_at_s; /* when node was fenced, since 1970; 0: never */
-	/* PAUSE: begin the pause, not end it. REGISTER: renew the node
-	 * attributes, because a start or a probe sends this and Pacemaker may
-	 * have forgotten them, or because the agent deleted the score while no
-	 * keeper answered. STAND_DOWN: the instance is not stopped after all.
-	 * STATUS: only request new surveys, on all nodes. */
-	bool flag;      /* OFF: confirm, do not only ask */
+	/*
+	 * REQUEST_ADDRESS_*: the virtual IP. REQUEST_TASK: the node to rebuild
+	 * from.
+	 */
+	char address[REQUEST_NAME_MAX];
+	/* When `node` was fenced, in seconds since 1970; 0: never. */
+	int64_t fenced_at_s;
+	/*
+	 * If set, the meaning depends on the kind of request. PAUSE: begin the
+	 * pause instead of ending it. REGISTER: set the node attributes again,
+	 * because Pacemaker may have forgotten them before a start or a probe,
+	 * or because the agent deleted the promotion score while no keeper
+	 * answered. STAND_DOWN: the instance is not stopped after all. STATUS:
+	 * only request new surveys, on all nodes. OFF: confirm that the node is
+	 * off, instead of only asking.
+	 */
+	bool flag;
 	bool is_reload; /* REGISTER: from reload-agent; agent_reload.h */
-	/* REGISTER: the interval, if from a recurring monitor; else 0. */
+	/*
+	 * REGISTER: the interval of the recurring monitor that sends the
+	 * request; 0 for any other action.
+	 */
 	uint16_t monitor_s;
 	struct qdevice_vote vote; /* VOTE_STATUS */
 	union {
 		struct qdevice_occasion occasion; /* OFF */
 		struct lease_evidence evidence;   /* VOTE_STATUS */
 	};
-	/* Since 0.7.0.  Use the functions below. */
+	/* Since 0.7.0. Use request_extend() and request_read_extension(). */
 	unsigned char extension[REQUEST_EXTENSION_MAX];
 };
 
 /*
- * The extension is a list of values, each with a tag and a length.  A keeper
- * ignores the tags that it does not know, and before 0.7.0 all of them.  An
- * older client sends none, so zero must mean "not given".
+ * request.extension is a list of values, each with a tag and a length. A keeper
+ * ignores the tags that it does not know; a keeper before 0.7.0 ignores all. An
+ * older client sends no values, so a value of zero must mean "not given".
  */
 
-/* Each tag has one meaning and one type in all releases, so only append. */
+/*
+ * Each tag has one meaning and one type in all GaussHA versions, so add new
+ * tags only at the end.
+ */
 enum request_tag {
 	REQUEST_TAG_END,
 	REQUEST_TAG_MONITOR, /* REGISTER: struct request_monitor */
@@ -343,23 +423,28 @@ enum request_disk {
 	REQUEST_DISK_UNKNOWN,
 	REQUEST_DISK_WORKS,
 	REQUEST_DISK_STALLS,
-	REQUEST_DISK_FAILS, /* or is full */
+	REQUEST_DISK_FAILS, /* a disk fails, or is full */
 };
 
 enum request_silence {
 	REQUEST_ANSWERS,
 	REQUEST_SILENT,
-	REQUEST_SILENT_FOR_LONG, /* silent for degraded_tries monitors */
+	/* The server has not answered degraded_tries monitors. */
+	REQUEST_SILENT_FOR_LONG,
 };
 
 /* What a monitor has found. Since 0.8.0. */
 struct request_monitor {
-	struct moment probed_at; /* the beginning of its test of the disks */
+	/* When the monitor began its test of the disks. */
+	struct moment probed_at;
 	uint16_t interval_s;
 	uint8_t disk;       /* enum request_disk */
 	uint8_t silence;    /* enum request_silence */
-	uint8_t is_primary; /* role when the server last answered */
-	uint8_t is_stuck;   /* its process is stopped, or stuck in the kernel */
+	uint8_t is_primary; /* the server was a primary when it last answered */
+	/*
+	 * The server's process is stopped by a signal, or stuck in the kernel.
+	 */
+	uint8_t is_stuck;
 };
 
 /* Appends a value.  Returns false if it does not fit. */
@@ -379,11 +464,17 @@ size_t request_used_size(const struct request *request);
 /* Facts that an agent cannot observe on its node, from
  * registration_surroundings(). */
 struct answer_surroundings {
-	/* The postmaster has died, and Pacemaker has just been informed. */
+	/*
+	 * The postmaster has died, and the keeper has just reported that to
+	 * Pacemaker.
+	 */
 	bool death_is_reported;
 	uint8_t task; /* enum request_task requested for this node */
-	/* The standby's WAL has a term that this cluster never granted: it
-	 * cannot follow any primary here, and openGauss does not report why. */
+	/*
+	 * The standby's WAL has a term that this cluster never granted: the
+	 * standby cannot follow any primary of this cluster, and openGauss does
+	 * not report why.
+	 */
 	bool is_foreign;
 	/* ADDRESS_ACQUIRE: the address's former holder has just removed it, or
 	 * was fenced. */
@@ -393,8 +484,10 @@ struct answer_surroundings {
 	 * have that term. */
 	char primary[REQUEST_NAME_MAX];
 	uint64_t primary_term;
-	/* The WAL position at which the first primary after this node's term
-	 * began; 0: unknown. */
+	/*
+	 * The WAL position at which the first primary with a higher term than
+	 * this node's began; 0: unknown.
+	 */
 	uint64_t fork_lsn;
 	/* No rule in the record relies on the data that a rebuild would
 	 * destroy. Otherwise build_veto has the reason. */
@@ -403,7 +496,11 @@ struct answer_surroundings {
 	/* With regions: the enum role that this standby must have. */
 	uint8_t role;
 	bool builds_from_leader, keeps_copy, sees_server;
-	uint8_t content; /* enum content; stored facts unless sees_server */
+	/*
+	 * The enum content of this node's data. Unless sees_server is set, it
+	 * is derived from stored facts only.
+	 */
+	uint8_t content;
 	bool is_replicated, is_astray; /* see own_data_fill_answer() */
 };
 
@@ -411,14 +508,19 @@ struct answer {
 	uint32_t version;
 	uint32_t kind;
 	uint64_t term;
-	/* REFUSED, WAITING, WITHDRAWN: the reason. DONE of REGISTER: "", or a
-	 * problem that is no failure ("commits wait: ..."). */
+	/*
+	 * With REFUSED, WAITING and WITHDRAWN: the reason. With DONE for
+	 * REQUEST_REGISTER: "", or a problem that is no failure of the resource
+	 * ("commits wait: ...").
+	 */
 	struct why why;
 	struct answer_surroundings around; /* REGISTER */
 	struct qdevice qdevice;            /* VOTE_STATUS */
-	/* OFF: the current occasion, the time since that node was last in
-	 * contact in a view, and the time since it may have begun to act
-	 * alone. */
+	/*
+	 * For REQUEST_OFF: the present situation, which a confirmation must
+	 * repeat; the time since request->node was last in contact in a view;
+	 * and the time since that node may have begun to act alone.
+	 */
 	struct qdevice_occasion occasion;
 	int64_t heard_ms, alone_ms;
 	uint32_t ntext; /* length of the text that follows: STATUS, HISTORY */
@@ -428,11 +530,11 @@ struct answer {
 };
 
 /*
- * This is the state in which the keeper last saw the database server: the text
- * of its answer to REQUEST_SERVER.
+ * The state in which the keeper last saw the database server. This struct
+ * follows the answer to REQUEST_SERVER.
  *
  * A client that only needs this state need not connect to the database or load
- * libpq, which was half of the cost of a monitor action.
+ * libpq, which would double the cost of a monitor action.
  */
 
 struct seen_server {
@@ -440,12 +542,15 @@ struct seen_server {
 	struct server_state state;
 };
 
-/* The text of the answer to REQUEST_SOURCE. A later release may only add
- * members at the end. */
+/*
+ * This struct follows the answer to REQUEST_SOURCE. A later GaussHA version may
+ * only add members at the end.
+ */
 struct copy_source {
 	char name[REQUEST_NAME_MAX];
 	char host[REQUEST_NAME_MAX]; /* as in replconninfo; "": unknown */
-	bool examines_files;         /* false before 0.8.0 */
+	/* `files` is valid; false from keepers before 0.8.0. */
+	bool examines_files;
 	struct defect defect;
 	struct examined_files files;
 };

@@ -15,7 +15,10 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* Leaves "" if the line is missing, does not fit, or is not printable. */
+/*
+ * Copies the value of the line NAME=VALUE to ret_value, or "" if the line is
+ * missing, does not fit, or is not printable.
+ */
 static void
 read_value(const char *text, const char *name, char *ret_value, size_t size)
 {
@@ -92,10 +95,14 @@ storage_permit_format(
 enum lineage {
 	LINEAGE_UNKNOWN,
 	LINEAGE_SAME,
-	LINEAGE_SPLIT, /* two promotions have the same term */
+	/* The two histories have different promotions for one term. */
+	LINEAGE_SPLIT,
 };
 
-/* Compares the newest term that both histories have. */
+/*
+ * Tells whether two lists of promotions are from the same cluster, by comparing
+ * their entries for the newest term that both have.
+ */
 static enum lineage
 compare_promotions(const char *own, const char *other)
 {
@@ -146,7 +153,7 @@ is_same_cluster(const struct storage_permit *own,
 /*
  * Decides about a claim whose holder this node has not seen as primary. Either
  * all nodes have booted since, or this node is a clone and the holder still
- * runs. Only the claim's modification time shows which.
+ * runs. Only the modification time of the claim's file tells these cases apart.
  */
 static enum storage_verdict
 decide_unmet(const struct storage_permit *own,
@@ -228,8 +235,10 @@ storage_claim_read(
 	return true;
 }
 
-/* Sets the claim's time from this node's clock, because an NFS server's may be
- * wrong. */
+/*
+ * Sets the modification time of the claim's file from this node's clock,
+ * because an NFS server's clock may be wrong.
+ */
 static int
 touch(const char *archive, time_t now)
 {

@@ -50,7 +50,10 @@ tcp_list_add(struct tcp_list *list, const struct tcp_connection *connection)
 		list->entries[list->n++] = entry_of(connection);
 }
 
-/* A run is the connections of one client to one port. */
+/*
+ * Orders entries by "run": all connections from one client address to one
+ * server port.
+ */
 static int
 compare_runs(const struct tcp_entry *a, const struct tcp_entry *b)
 {
@@ -108,7 +111,10 @@ tcp_list_find(
 	return found == NULL ? -1 : (int)(found - list->entries);
 }
 
-/* The end of a list comes after all entries. */
+/*
+ * Compares entry i of `a` with entry k of `b`. An index at the end of its list
+ * sorts after all entries.
+ */
 static int
 compare_at(
     const struct tcp_list *a, unsigned i, const struct tcp_list *b, unsigned k)
@@ -150,8 +156,8 @@ tcp_list_merge(const struct tcp_list *former, const struct tcp_list *scan,
 /*
  * The packet has the size of the address, the address, the numbers of omitted
  * and of listed connections, and the runs. A run has the client's address, the
- * server's port, the number of the client's ports, and those ports. So a
- * connection of a pool takes two bytes.
+ * server's port, the number of the client's ports, and those ports. So each
+ * further connection from the same client takes only two bytes.
  */
 
 static void
@@ -171,7 +177,10 @@ get_address(struct wire_in *in, int family)
 	return ip;
 }
 
-/* Returns the index of the next run. */
+/*
+ * Encodes the connections of one client to one port, starting at index `begin`.
+ * Returns the index of the first connection after them.
+ */
 static unsigned
 put_run(struct wire_out *out, const struct tcp_list *list, unsigned begin)
 {
@@ -203,7 +212,10 @@ tcp_list_put(unsigned char *buf, size_t size, const struct tcp_list *list)
 	return wire_end(&out);
 }
 
-/* Appends a run of at most max connections. */
+/*
+ * Decodes the connections of one client to one port, at most `max`, and appends
+ * them to the list. Returns false if they are invalid.
+ */
 static bool
 get_run(struct wire_in *in, unsigned max, struct tcp_list *list)
 {

@@ -24,36 +24,46 @@ struct tcp_connection;
 
 #define TCP_LIST_KIND 42
 #define TCP_LIST_MAX  20000
-/* The packet is largest if each connection has another IPv6 client. */
+/*
+ * The size of the largest packet, in which each connection is from a different
+ * IPv6 client.
+ */
 #define TCP_LIST_BYTES_MAX                                                     \
 	(WIRE_HEADER + 32 + TCP_LIST_MAX * (IP_BYTES_MAX + 6))
 
 /*
- * A connection stays in the list for this many scans after its end, because its
- * client may not know of the end: the resets of a holder without a network
- * never arrive, and a new holder may fail before it has reset the old
- * connections.
+ * A connection stays in the list for this many scans after it was closed,
+ * because its client may not know of that: the TCP resets from a node that has
+ * lost its network never arrive, and the address's next holder may fail before
+ * it has reset the old connections.
  */
 #define TCP_LIST_LINGER_SCANS 3
 
 struct tcp_entry {
 	uint8_t client[IP_BYTES_MAX];
 	uint16_t own_port, client_port;
-	uint8_t nmissed; /* scans that have not found it; not in the packet */
+	/*
+	 * How many scans in a row have not found the connection. Not sent to
+	 * other nodes.
+	 */
+	uint8_t nmissed;
 };
 
-/* Too large for the stack. */
+/* The connections to one virtual IP. This struct is too large for the stack. */
 struct tcp_list {
 	struct ip address;
-	uint32_t nleft_out; /* connections above TCP_LIST_MAX */
+	uint32_t nleft_out; /* connections that did not fit into entries[] */
 	unsigned n;
 	struct tcp_entry entries[TCP_LIST_MAX];
 };
 
 void tcp_list_init(struct tcp_list *list, const struct ip *address);
 
-/* Skips connections to other addresses, and those from the address itself. Call
- * tcp_list_sort() after the last one: all other functions need that order. */
+/*
+ * Adds a connection, unless it goes to another address than the list's, or
+ * comes from that address itself. Call tcp_list_sort() after adding the last
+ * one: all other functions need the sorted order.
+ */
 void tcp_list_add(
     struct tcp_list *list, const struct tcp_connection *connection);
 void tcp_list_sort(struct tcp_list *list);
@@ -65,9 +75,12 @@ void tcp_list_at(const struct tcp_list *list, unsigned i,
 int tcp_list_find(
     const struct tcp_list *list, const struct tcp_connection *connection);
 
-/* Makes the next list from a new scan and, as far as there is room, the
- * lingering connections of the former list. Returns true if the result differs
- * from the former list. */
+/*
+ * Makes the next list from a new scan. As far as there is room, it keeps the
+ * connections of the former list that were closed only recently
+ * (TCP_LIST_LINGER_SCANS). Returns true if the result differs from the former
+ * list.
+ */
 bool tcp_list_merge(const struct tcp_list *former, const struct tcp_list *scan,
     struct tcp_list *ret_next);
 
@@ -78,11 +91,17 @@ size_t tcp_list_put(
 /* Returns false if the packet is invalid; ret_list is undefined then. */
 bool tcp_list_get(const void *bytes, size_t nbytes, struct tcp_list *ret_list);
 
-/* Stores a packet as the address's file. Returns 0 or -errno. */
+/*
+ * Stores a packet of tcp_list_put() in the file for this virtual IP. Returns 0
+ * or -errno.
+ */
 int tcp_list_save(const struct ip *address, const void *bytes, size_t nbytes);
 bool tcp_list_is_saved(const struct ip *address);
 
-/* The list is empty if the file is missing or invalid. */
+/*
+ * Reads the stored connections of this virtual IP. The list is empty if the
+ * file is missing or invalid.
+ */
 void tcp_list_load(const struct ip *address, struct tcp_list *ret_list);
 
 #endif

@@ -72,7 +72,10 @@ zones_find(const char *zones, const char *zone, unsigned *ret_number,
 	return true;
 }
 
-/* Parses "2" or "2/1". */
+/*
+ * Parses the numbers of a zone in sync_zones, "2" or "2/1": the synchronous
+ * standbys wanted, and how many of them must acknowledge.
+ */
 static bool
 read_numbers(const char *text, unsigned *ret_wanted, unsigned *ret_acks)
 {

@@ -37,7 +37,7 @@ write_stored_state(struct database *database, struct moment now)
 
 /*
  * Passes an effect to promotion_run.h and syncrep.h. The result of an update
- * goes only to the one that requested it.
+ * goes only to the module that requested the update.
  */
 static void
 dispatch_effect(
@@ -72,9 +72,9 @@ log_effect(const struct database *database, enum view_effect effect)
 }
 
 /*
- * Queues an effect for promotion_run.h and syncrep.h. They may react with
- * another update, which has its own effects, so they are notified only after
- * all present effects were carried out.
+ * Queues an effect for promotion_run.h and syncrep.h. These modules may react
+ * with another update of the record, which has its own effects, so they are
+ * notified only after all present effects were carried out.
  */
 static void
 queue_effect(struct database *database, enum view_effect effect)

@@ -20,13 +20,21 @@ struct database;
 #define VIEW_RUN_QUEUED_MAX 16
 
 struct view_run {
-	enum database_requester requester; /* of the pending update */
-	/* Effects of the view that were not passed on yet. */
+	/* The module that has requested the pending update. */
+	enum database_requester requester;
+	/*
+	 * Effects of the view that were not yet passed to the promotion and to
+	 * syncrep.
+	 */
 	enum view_effect queued[VIEW_RUN_QUEUED_MAX];
 	unsigned nqueued;
 	bool is_dispatching;
 	struct moment writing_since;
-	unsigned nabandoned; /* writes of the record that took too long */
+	/*
+	 * Writes of the record that have timed out, and whose late results must
+	 * be skipped.
+	 */
+	unsigned nabandoned;
 };
 
 /* found is the stored record, or NULL if there is none. */
@@ -39,11 +47,13 @@ void view_run_on_verdict(struct database *database,
 void view_run_on_message(struct database *database,
     const struct message *message, struct moment now);
 
-/* A write of the record has ended. */
+/* Called when the store worker has finished a write of the record. */
 void view_run_on_written(struct database *database, bool ok, struct moment now);
 
-/* Gives up a write that takes too long, and tries a failed disk again. Call it
- * at each tick. */
+/*
+ * Treats a write of the record that takes too long as failed, and retries the
+ * write after a failure. Call it at each tick.
+ */
 void view_run_check_disk(struct database *database, struct moment now);
 
 /* Carries out view_announce_witness(). Call it at each tick. */

@@ -28,8 +28,12 @@
 #define DATABASES_NAME "address-databases"
 #define DATABASES_BYTES                                                        \
 	(ADDRESSES_MAX * (ADDRESS_MAX + ADDRESS_DATABASE_MAX) + 1)
-#define DROP_MS    5000
-#define PROMISE_MS 20000 /* time that an agent has to add an address */
+#define DROP_MS 5000
+/*
+ * An address stays in the list for this long although it is on no interface,
+ * because the agent may still be adding it.
+ */
+#define PROMISE_MS 20000
 #define CHECK_MS   1000
 
 static void
@@ -227,8 +231,10 @@ addresses_strays(struct keeper *keeper, const char *address)
 	if (address[0] == '\0' || find_held(keeper, address) != NULL ||
 	    keeper->io->getifaddrs(&all) != 0)
 		return false;
-	/* If an administrator configures a host's own address by mistake, it
-	 * must not be removed. */
+	/*
+	 * An administrator may configure a host's own address as the virtual IP
+	 * by mistake. That address must not be removed.
+	 */
 	is_here = addresses_contain(all, address) &&
 		  !addresses_contain(keeper->addresses.former, address);
 	keeper->io->freeifaddrs(all);
@@ -244,7 +250,10 @@ addresses_any(const struct keeper *keeper)
 	return false;
 }
 
-/* A collision is harmless: it only makes a node wait unnecessarily. */
+/*
+ * Two addresses with the same hash are harmless: a node then only waits
+ * unnecessarily for another's lease.
+ */
 uint32_t
 addresses_hash(const char *address)
 {
@@ -315,8 +324,10 @@ on_dropped(void *context)
 			addresses_leave(keeper, addresses->held[i].address);
 }
 
-/* Returns true if a pause lets an address of this database stay without a
- * lease. */
+/*
+ * Returns true if a virtual IP of the database `name` may stay on this node
+ * without a lease, because promotions are paused.
+ */
 static bool
 may_stay(struct keeper *keeper, const char *name)
 {

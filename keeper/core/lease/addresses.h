@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * addresses.h - the client addresses that this node holds under its lease.
+ * addresses.h - the virtual IPs that this node holds under its lease.
  *
  * The vip agent asks the keeper before it adds an address, and reports its
  * removal. The list is stored in a file for the next keeper process.
@@ -31,7 +31,9 @@ struct held_address {
 	struct moment since;
 };
 
-/* An address that a lease request has listed recently. */
+/*
+ * An address that some node has recently listed in its request for the lease.
+ */
 struct address_trace {
 	uint32_t hash;
 	struct moment seen; /* 0: unused entry */
@@ -47,7 +49,7 @@ struct addresses {
 	struct address_trace traces[ADDRESS_TRACES_MAX];
 };
 
-/* Reads the previous keeper's list. */
+/* Reads the list of virtual IPs that the previous keeper process has stored. */
 void addresses_init(struct keeper *keeper);
 
 /*
@@ -57,7 +59,8 @@ void addresses_init(struct keeper *keeper);
 bool addresses_hold(
     struct keeper *keeper, const char *address, struct moment now);
 /*
- * Stores to which database a held address belongs; "" if the agent named none.
+ * Stores the name of the database to which one of this node's virtual IPs
+ * belongs; "" if the agent named none.
  */
 void addresses_assign(
     struct keeper *keeper, const char *address, const char *database);
@@ -81,11 +84,16 @@ bool addresses_contain(const struct ifaddrs *all, const char *address);
  */
 bool addresses_strays(struct keeper *keeper, const char *address);
 
-/* Removes an address for which addresses_strays() is true, in a child process.
- * Does nothing while such a child is running. */
+/*
+ * Removes an address for which addresses_strays() is true, in a child process.
+ * Does nothing while an earlier such child is still running.
+ */
 void addresses_expel(struct keeper *keeper, const char *address);
 
-/* Returns a hash of each address, for the lease requests to other nodes. */
+/*
+ * Writes a hash of each of this node's virtual IPs to ret_hashes, for the lease
+ * requests to other nodes. Returns their number.
+ */
 unsigned addresses_hashes(
     const struct keeper *keeper, uint32_t ret_hashes[ADDRESSES_MAX]);
 uint32_t addresses_hash(const char *address);
@@ -104,8 +112,8 @@ bool addresses_are_dropped(const struct keeper *keeper);
 /*
  * The keeper remembers which addresses the cluster's nodes had a moment ago.
  *
- * If a node had an address until recently, no foreign machine is using it, and
- * a conflict check is unnecessary.
+ * If a node of this cluster had a virtual IP until recently, no foreign machine
+ * is using it, and the vip agent need not probe for a conflict.
  */
 
 /* Records the hashes (addresses_hash()) of a node's present addresses. */

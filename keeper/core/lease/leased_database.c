@@ -8,7 +8,10 @@
 #include "keeper/keeper.h"
 #include "lib/log.h"
 
-#define KILL_MS 5000 /* after this time a kill fails and is repeated */
+/*
+ * If processes are left after this time, the kill has failed and is repeated.
+ */
+#define KILL_MS 5000
 
 /* Returns true if the server last answered as a primary, or has not answered
  * yet and is the primary in the record. */
@@ -70,8 +73,10 @@ kill_instance(const void *subject)
 	return false;
 }
 
-/* Logs the result of a kill. The observer detects the end of the postmaster;
- * this function is about the other processes. */
+/*
+ * Logs when a kill has ended all processes of the database. The observer
+ * detects only the end of the postmaster.
+ */
 static void
 on_killed(void *context)
 {

@@ -14,7 +14,10 @@ struct database;
 
 struct leased_database {
 	struct background_task killer;
-	/* It was logged that the database is spared because of a pause. */
+	/*
+	 * The keeper has logged that it does not kill the database, because
+	 * promotions are paused.
+	 */
 	bool is_logged;
 };
 
@@ -47,10 +50,15 @@ void leased_database_kill(struct database *database, const char *reason);
 bool leased_database_must_still_end(const struct database *database);
 void leased_database_end(struct database *database);
 
-/* True until the last process that leased_database_kill() ends is gone. */
+/*
+ * True while the child process that kills the database's processes is running.
+ */
 bool leased_database_is_being_killed(const struct database *database);
 
-/* Discards the proof that an earlier kill has ended all processes. */
+/*
+ * Discards the result of an earlier kill, so that
+ * leased_database_must_still_end() requires a new one.
+ */
 void leased_database_forget_kill(struct database *database);
 
 #endif

@@ -75,8 +75,9 @@ lease_code_get(const struct wire_packet *packet, struct lease_beat *ret_beat)
 }
 
 /*
- * A keeper requests a lease for this long after its start, whatever its
- * databases need, because it learns of them only when the agents call monitor.
+ * A keeper requests a lease for this long after its start, even if it knows of
+ * no primary, because it may learn of a database only at the agent's next
+ * monitor.
  */
 #define UNKNOWING_MS 15000
 
@@ -97,8 +98,9 @@ store_handover(struct keeper *keeper, bool is_exit)
 }
 
 /*
- * Stores how long this node must wait for leases that it acknowledges. Call it
- * before sending an echo, so that a restarted keeper waits long enough.
+ * Stores for how long this node must assume that a lease lasts after
+ * acknowledging it. Call it before sending an acknowledgement (echo), so that a
+ * restarted keeper waits long enough.
  */
 static void
 store_promise(struct keeper *keeper)
@@ -122,8 +124,8 @@ load_handover(struct keeper *keeper)
 	memcpy(&handover, bytes, sizeof(handover));
 	lease_inherit(&keeper->node_lease.lease, &handover);
 	/*
-	 * Overwrite the file. This keeper may give the lease up, and the next
-	 * one must not inherit it then.
+	 * Overwrite the file: this keeper may give the inherited lease up, and
+	 * the next keeper must then not inherit the same lease again.
 	 */
 	store_handover(keeper, false);
 }
@@ -165,10 +167,10 @@ acts_alone(const struct keeper *keeper)
 }
 
 /*
- * Passes the present votes to the lease. The quorum device's vote counts as
- * soon as it is cast, so that a primary that is left alone keeps its lease
- * until decisions may use that vote. It counts only in the ring for which it
- * was cast.
+ * Passes the present votes to the lease. For the lease, the quorum device's
+ * vote counts as soon as it is cast, although a view may use it only later.
+ * Otherwise a primary that is left alone would lose its lease in between. The
+ * vote counts only in the ring for which it was cast.
  */
 static void
 count_votes(struct keeper *keeper)
@@ -206,9 +208,9 @@ is_needed(const struct keeper *keeper, struct moment now)
 }
 
 /*
- * True if an unwanted lease may be given up early. A node that is being fenced
- * wants no lease, but may still be killing its database and removing its
- * addresses, so other nodes must keep waiting.
+ * True if this node may give its lease up before it expires, once nothing needs
+ * it. A node that is being fenced requests no lease, but may still be killing
+ * its database and removing its addresses, so other nodes must keep waiting.
  */
 static bool
 may_return(const struct keeper *keeper)
@@ -253,7 +255,10 @@ node_lease_end(struct keeper *keeper, const char *cause)
 {
 	addresses_drop(keeper, cause, true);
 	DATABASES_EACH (database, keeper)
-		/* An agent may have unregistered it while the keeper hung. */
+		/*
+		 * Spare a database that an agent has unregistered while the
+		 * keeper hung.
+		 */
 		if (leased_database_lives_by_lease(database) &&
 		    !keeper->io->registry_is_revoked(database->name))
 			leased_database_kill(database, cause);
@@ -302,9 +307,10 @@ watch_edges(struct keeper *keeper, struct moment now)
 }
 
 /*
- * Chooses the length of the lease. A short lease needs direct messages between
- * the nodes while Corosync forms a ring, and a firewall may block them. Until
- * all members have answered one, the lease must outlast a change of the ring.
+ * Chooses the length of the lease. A short lease must be renewed by direct
+ * messages between the nodes while Corosync forms a ring, and a firewall may
+ * block those. So until all members have answered a direct message, the lease
+ * is made long enough to outlast a change of the ring.
  */
 static void
 choose_times(struct keeper *keeper)
@@ -387,7 +393,10 @@ request_directly(struct keeper *keeper, struct moment now)
 	links_send_lease(keeper, &state->heartbeat, databases_electors(keeper));
 }
 
-/* Logs once that this node has its lease only because of direct messages. */
+/*
+ * Logs once that only messages outside of Corosync keep this node's lease
+ * alive.
+ */
 static void
 log_direct(struct keeper *keeper, struct moment now)
 {

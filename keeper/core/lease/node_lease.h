@@ -11,7 +11,8 @@
  * A node has one lease for all its databases. It requests the lease while a
  * database is primary or is about to be. Shortly before the lease ends, the
  * keeper kills these databases without depending on any other process, because
- * other nodes take the end of the lease as proof that they have stopped.
+ * other nodes take the end of the lease as proof that the databases have
+ * stopped.
  */
 #ifndef KEEPER_CORE_LEASE_NODE_LEASE_H
 #define KEEPER_CORE_LEASE_NODE_LEASE_H
@@ -30,7 +31,9 @@ struct wire_packet;
 
 /* The packet format of a lease request. */
 
-/* The next packet kind after those of silent_keeper.h. */
+/*
+ * The packet kind of a lease request. It follows the kinds in silent_keeper.h.
+ */
 #define LEASE_CODE_KIND 34
 #define LEASE_CODE_MAX  1024
 
@@ -48,19 +51,33 @@ bool lease_code_get(
 struct node_lease {
 	struct lease lease;
 	struct lease_times times; /* as configured */
-	/* The T_wait stored for the next keeper process. */
+	/*
+	 * The time T_wait as last stored for the next keeper process: how long
+	 * a lease that this node has acknowledged must be assumed to last.
+	 */
 	int64_t stored_ms;
-	struct lease_direct_message
-	    heartbeat; /* messages sent directly to each node */
-	/* Only direct messages renew the lease, and that was logged. */
+	/*
+	 * The lease request and the replies that are sent to each node
+	 * outside of Corosync.
+	 */
+	struct lease_direct_message heartbeat;
+	/*
+	 * The keeper has logged that only messages outside of Corosync renew
+	 * the lease at present.
+	 */
 	bool is_direct;
 	struct partition_group group;
 	struct partition_verdict verdict;
-	unsigned device_votes; /* as cast at present */
+	/* The votes that the quorum device casts at present. */
+	unsigned device_votes;
 	struct ring device_ring;
 	struct loop_timer beat;
-	struct loop_timer edge; /* fires at a deadline between two requests */
-	bool was_held;          /* as last logged */
+	/*
+	 * Fires at the end of the lease or at the watchdog's last feed, if that
+	 * falls between two lease requests.
+	 */
+	struct loop_timer edge;
+	bool was_held; /* whether the lease was held, as last logged */
 	/* Wall clock time of each node's last lease request. */
 	struct {
 		uint32_t node;
@@ -105,16 +122,17 @@ void node_lease_on_direct(struct keeper *keeper, uint32_t node,
 void node_lease_tick(struct keeper *keeper, struct moment now);
 
 /*
- * Kills the primaries and removes the client addresses of this node, even if
- * the lease is still valid. Those of a paused database may stay.
+ * Kills the primaries and removes the virtual IPs of this node, even if the
+ * lease is still valid. A database whose promotions are paused may keep both.
  */
 void node_lease_end(struct keeper *keeper, const char *cause);
 
 bool node_lease_is_held(const struct keeper *keeper, struct moment now);
 
 /*
- * True if the node has requested no lease since clock_s, a wall clock time in
- * seconds such as that of its fencing. False if clock_s is 0.
+ * True if `node` has requested no lease since clock_s, a wall clock time in
+ * seconds, such as the time at which that node was fenced. False if clock_s is
+ * 0.
  */
 bool node_lease_echoed_before(
     const struct keeper *keeper, uint32_t node, int64_t clock_s);

@@ -17,14 +17,29 @@
 #include "lib/own_files.h"
 #include "lib/text.h"
 
-/* Names both the file with the device's path and the descriptor in systemd. */
-#define NAME       "watchdog"
-#define FEED_MS    100
-#define EDGE_MS    20    /* a timer may be late by so much */
-#define REOPEN_MS  200   /* the previous owner may need time to exit */
-#define INHERIT_MS 15000 /* time for all agents to register their databases */
+/*
+ * The name of the file that stores the device's path, and of the device's
+ * descriptor in systemd's store.
+ */
+#define NAME    "watchdog"
+#define FEED_MS 100
+/*
+ * The last feed is attempted within this time before its deadline, because a
+ * timer may fire late.
+ */
+#define EDGE_MS 20
+/*
+ * Between attempts to open a running watchdog; its previous owner may need time
+ * to exit.
+ */
+#define REOPEN_MS 200
+/*
+ * After the keeper's start, all agents have registered their databases within
+ * this time.
+ */
+#define INHERIT_MS 15000
 
-/* Stores the path for the next keeper process. */
+/* Stores the watchdog's path for the next keeper process. */
 
 static void
 store_path(const struct keeper *keeper, const char *path)
@@ -59,8 +74,8 @@ wants_watchdog(const struct database *database)
 }
 
 /*
- * True if the watchdog guards this database. It does not while a pause lets the
- * database run without a lease.
+ * True if the watchdog guards this database: it has lease=watchdog, and no
+ * pause lets it run without a lease.
  */
 static bool
 is_guarded(const struct database *database)
@@ -81,8 +96,9 @@ device_of_node(const struct keeper *keeper)
 }
 
 /*
- * True while the keeper has a watchdog from the previous keeper, but no
- * database yet. A keeper of another version may have stored only the watchdog.
+ * True while this keeper has inherited a running watchdog, but knows no
+ * database yet. A previous keeper of another GaussHA version may have stored
+ * only the watchdog, and no registration.
  */
 static bool
 waits_for_databases(const struct keeper *keeper, struct moment now)
@@ -115,7 +131,10 @@ gather_databases(const struct keeper *keeper, struct watchdog_facts *facts)
 	}
 }
 
-/* The time from a feed to the reset by the open device. */
+/*
+ * Returns the seconds from a feed of the open watchdog until it resets the
+ * node.
+ */
 static unsigned
 reset_s(const struct keeper *keeper)
 {
@@ -134,8 +153,11 @@ is_trusted(const struct keeper *keeper, unsigned limit_s, struct why *ret_why)
 		   watchdog->is_virtual, limit_s, ret_why) == TRUST_GIVEN;
 }
 
-/* Returns true if the setting watchdog_device allows the open device. One that
- * was inherited without its path is replaced. */
+/*
+ * Returns true if the parameter watchdog_device allows the open device. A
+ * device that was inherited without its path is never allowed, so it gets
+ * replaced.
+ */
 static bool
 is_allowed(const struct keeper *keeper, const char *setting)
 {
@@ -235,8 +257,9 @@ set_timeout(struct keeper *keeper, unsigned limit_s)
 }
 
 /*
- * Opens a device and checks the timeout and traits that it reports. Returns
- * false if it is unsuitable, and stops it again if the kernel allows that.
+ * Opens a watchdog device, and checks the timeout and traits that it reports.
+ * If the device is unsuitable, stops it again as far as the kernel allows, and
+ * returns false.
  */
 static bool
 try_device(struct keeper *keeper, const struct watchdog_traits *traits,
@@ -308,7 +331,10 @@ begin_to_reopen(struct keeper *keeper, struct moment now)
 	watchdog->reopened_until = moment_after(now, INHERIT_MS);
 }
 
-/* Time until the last feed, unless the lease is renewed. */
+/*
+ * Returns the time until the last moment at which a feed still makes the
+ * watchdog expire within the present lease.
+ */
 static int64_t
 last_feed_ms(const struct watchdog_facts *facts)
 {
@@ -323,7 +349,7 @@ is_last(const struct watchdog_facts *facts)
 	return ms >= 0 && ms <= EDGE_MS;
 }
 
-/* Uses a longer timeout if leases have become longer. */
+/* Raises the watchdog's timeout if leases have become longer. */
 static void
 lengthen_timeout(struct keeper *keeper, const struct watchdog_facts *facts)
 {
@@ -337,9 +363,9 @@ lengthen_timeout(struct keeper *keeper, const struct watchdog_facts *facts)
 }
 
 /*
- * Shortens the timeout after the tolerance for stalls was lowered. Otherwise
- * the device would be stopped as too slow, and the node would be unguarded
- * until it is armed again.
+ * Lowers the watchdog's timeout after the tolerance for stalls was lowered.
+ * Otherwise the keeper would stop the device as too slow, and the node would be
+ * unguarded until a device is armed again.
  */
 static void
 shorten_timeout(struct keeper *keeper, struct moment now)
@@ -473,9 +499,11 @@ apply_verdict(struct keeper *keeper, struct moment now)
 	return verdict;
 }
 
-/* Carries out the verdict on the watchdog. A device that was stopped as
- * unsuitable is replaced at once, and one that was opened only as a test is
- * stopped at once. */
+/*
+ * Carries out decide_watchdog()'s verdict. If a device was stopped as
+ * unsuitable, another is armed in the same call. If a device was armed only to
+ * test it, it is stopped in the same call.
+ */
 void
 node_watchdog_tick(struct keeper *keeper, struct moment now)
 {
@@ -545,7 +573,10 @@ node_watchdog_done(struct keeper *keeper, struct moment now)
 		stop_device(keeper);
 	if (watchdog->device.fd < 0)
 		return;
-	/* Feed it once more, because the next keeper needs time to start. */
+	/*
+	 * Feed the watchdog once more, because the next keeper needs time to
+	 * start.
+	 */
 	watchdog->fed_at = MOMENT_UNSET;
 	if (decide_watchdog(&facts) == WATCHDOG_FEED)
 		feed_device(keeper, &facts, now);
@@ -602,8 +633,8 @@ node_watchdog_state(const struct database *database, struct why *ret_why)
 }
 
 /*
- * A failed watchdog does not forbid serving, so that a running primary keeps
- * its address.
+ * Also true if the watchdog has failed, so that a running primary keeps its
+ * virtual IP.
  */
 bool
 node_watchdog_may_serve(struct keeper *keeper, struct moment now)
@@ -625,8 +656,10 @@ node_watchdog_needs_lease(const struct keeper *keeper)
 	return facts.is_open && facts.is_wanted && !facts.is_harmless;
 }
 
-/* Arms the watchdog at once, so that a failover does not wait for the next
- * interval. */
+/*
+ * Arms the watchdog at once, so that a failover does not wait for the next
+ * tick.
+ */
 bool
 node_watchdog_make_ready(const struct database *database, struct why *ret_why)
 {

@@ -4,12 +4,14 @@
  *
  * The watchdog resets the node before its lease ends if the keeper hangs and
  * cannot kill the primary. A node uses one device for its databases with
- * lease=watchdog: the one that they name, or by default the best one that
- * decide_watchdog.h accepts. It is armed before a promotion, fed according to
- * decide_watchdog.h, and stopped when no database needs it.
+ * lease=watchdog: the one that their parameter watchdog_device names, or by
+ * default the best one that decide_watchdog.h accepts. The device is armed
+ * before a promotion, fed according to decide_watchdog.h, and stopped when no
+ * database needs it.
  *
- * It survives a restart of the keeper: systemd keeps the file descriptor for
- * the next process. Without systemd, that process opens the device again.
+ * The device keeps running across a restart of the keeper: systemd keeps the
+ * file descriptor for the next process. Without systemd, that process opens the
+ * device again.
  */
 #ifndef KEEPER_CORE_LEASE_NODE_WATCHDOG_H
 #define KEEPER_CORE_LEASE_NODE_WATCHDOG_H
@@ -29,35 +31,49 @@ struct node_watchdog {
 	bool is_virtual; /* the node is a virtual machine */
 	struct moment started;
 	bool is_inherited; /* the previous keeper had armed it */
-	/* The device is running but closed. The keeper tries to open it again
-	 * until reopened_until. */
+	/*
+	 * The watchdog's timer is running, but the keeper has no descriptor for
+	 * it. The keeper tries to open the device again until reopened_until.
+	 */
 	bool is_to_reopen;
 	struct moment reopened_until;
 	struct moment tried_at, fed_at;
 	bool is_tried, has_failed;
-	char tried[WATCHDOG_PATH_MAX]; /* the setting at the last attempt */
-	struct why failure;            /* why the last attempt failed */
+	/* watchdog_device at the last attempt to arm a device. */
+	char tried[WATCHDOG_PATH_MAX];
+	struct why failure; /* why the last attempt failed */
 	enum watchdog_verdict verdict;
 };
 
-/* Takes over the device that the previous keeper had armed. Its path is stored
- * in a file. */
+/*
+ * Takes over the watchdog that the previous keeper process had armed, whose
+ * path that process has stored in a file.
+ */
 void node_watchdog_init(struct keeper *keeper, struct moment now);
 
-/* The keeper exits. Stops the device unless a database still needs it. */
+/*
+ * Called when the keeper exits. Stops the watchdog unless a database still
+ * needs it.
+ */
 void node_watchdog_done(struct keeper *keeper, struct moment now);
 
-/* Must be called at each lease request and after each change. */
+/*
+ * Arms, feeds or stops the watchdog. Must be called at each lease request, and
+ * after each change of the lease or of a database's state.
+ */
 void node_watchdog_tick(struct keeper *keeper, struct moment now);
 
 /*
  * Returns the time until the watchdog must be fed for the last time if the
- * lease is not renewed. Returns 0 if that has passed or no device is open.
+ * lease is not renewed. Returns 0 if that moment has passed or no device is
+ * open.
  */
 int64_t node_watchdog_last_feed_ms(struct keeper *keeper, struct moment now);
 
-/* True if the watchdog allows a request for promotion. Arms it if necessary.
- * Otherwise ret_why has the reason. */
+/*
+ * Arms the watchdog if necessary. Returns true if it is armed or the database
+ * needs none, so that a promotion may begin. Otherwise ret_why has the reason.
+ */
 bool node_watchdog_make_ready(
     const struct database *database, struct why *ret_why);
 

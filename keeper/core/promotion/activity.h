@@ -11,7 +11,10 @@
 struct database;
 struct keeper;
 
-/* True if this node's database is being promoted, or that was requested. */
+/*
+ * True if this node's database is being promoted, or its promotion was
+ * requested.
+ */
 bool activity_is_promoting(const struct database *database);
 
 /* True during a promotion, a change of the rule or a switch of regions, and

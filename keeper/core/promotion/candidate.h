@@ -2,6 +2,26 @@
 /*
  * candidate.h - the facts about one node's database that decide whether it may
  * be promoted.
+ *
+ * A promotion compares WAL positions by (term, LSN). A server that is not
+ * behind another in this order has all acknowledged commits of the other, even
+ * if their WAL has diverged:
+ *
+ * Each term is granted once, to one primary (record/record.h). So two servers
+ * with the same term have prefixes of that primary's WAL, and the higher LSN
+ * includes the lower. A server with a higher term has the WAL with which that
+ * term's primary began, because openGauss lets a standby stream only if its WAL
+ * is a prefix of the primary's. That primary got its grant only because it had
+ * all commits acknowledged until then. So whatever else a server with a lower
+ * term has was never acknowledged. The exceptions are a promotion that was
+ * allowed to lose commits, and a server that was started by hand (ran_alone).
+ *
+ * The term gets into the WAL at the promotion: the grant's term is written to
+ * the server's term_file, as by `gs_ctl failover -T`, and the server then puts
+ * it into every WAL record. A standby learns the term by replaying such a
+ * record. It reports this replayed term together with its flushed LSN, so the
+ * term can be too low while replay lags. That is why a standby counts as
+ * refusing the old primary only after it has replayed all its WAL.
  */
 #ifndef KEEPER_CORE_PROMOTION_CANDIDATE_H
 #define KEEPER_CORE_PROMOTION_CANDIDATE_H
@@ -28,20 +48,33 @@ struct position {
 struct candidate {
 	struct member data;
 	bool is_primary; /* running as primary, or being promoted */
-	bool has_grant;  /* a grant that may still produce a primary */
-	/* Disconnected from the primary before position was read. */
+	bool has_grant; /* has a grant that may still make its server primary */
+	/*
+	 * The standby has disconnected from the old primary and replayed all
+	 * its WAL, and position was read after that.
+	 */
 	bool refusing;
 	bool building;  /* being rebuilt: its data is incomplete */
 	bool cascaded;  /* follows a standby */
 	bool excluded;  /* listed in never_promoted */
 	bool unguarded; /* needs a watchdog but has none that works */
 	bool remote;    /* not in the same city as the primary */
-	bool ran_alone; /* was started by hand, and may have written WAL */
+	/*
+	 * Its server was started by hand, and may have written WAL of its own.
+	 */
+	bool ran_alone;
 	enum defect_kind defect;
-	uint32_t max_lag_bytes;   /* decide_loss.h; 0: no loss is allowed */
+	/* The parameter (decide_loss.h); 0: no loss is allowed. */
+	uint32_t max_lag_bytes;
 	struct position position; /* lsn 0: unknown */
-	/* Only for decide_takeover.h and decide_successor.h. */
-	/* Time that its replay needs, if late; otherwise 0. */
+	/*
+	 * The members below are used only by decide_takeover.h and
+	 * decide_successor.h.
+	 */
+	/*
+	 * The estimated time to replay the received WAL if replay is far behind
+	 * ("late"); otherwise 0.
+	 */
 	int64_t replay_ms;
 	bool replay_advances;
 	bool is_last; /* promoted only if no other node can be */
@@ -50,11 +83,14 @@ struct candidate {
 	bool needs_build; /* its server cannot follow the primary */
 	bool is_sick;     /* it has a fault that no restart repairs */
 	/*
-	 * It is catching up, receives no WAL, or is not a synchronous standby.
+	 * The standby is catching up, is far behind the primary, or is not
+	 * synchronous.
 	 */
 	bool lags;
-	/* It was stopped or has died as the primary, and has not streamed
-	 * since. */
+	/*
+	 * The server was stopped, or has died as the primary, and has not
+	 * streamed since. Other nodes are preferred.
+	 */
 	bool holds_back;
 	unsigned distance; /* report_location_distance() from the primary */
 	struct reach reach;

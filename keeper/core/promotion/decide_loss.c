@@ -31,8 +31,9 @@ decide_loss(const struct loss_facts *facts, const struct member *owner,
 	if (!rule_same_data(&facts->last.owner, owner))
 		return LOSS_UNKNOWN;
 	/*
-	 * A primary with an empty rule needs no standby, so refusals do not
-	 * stop it. If its keeper hangs, only the watchdog does.
+	 * A primary with an empty rule commits without standbys, so their
+	 * refusal to stream does not stop it. If its keeper hangs, only the
+	 * watchdog stops it.
 	 */
 	if (!facts->last.is_guarded)
 		return LOSS_UNGUARDED;

@@ -15,11 +15,11 @@
 
 struct why;
 
-/* The last report of a primary. */
+/* What this keeper remembers of a primary's last report. */
 struct loss_report {
 	struct member owner; /* node 0: no report is known */
 	struct position position;
-	bool is_guarded; /* it had the lease, and an armed watchdog */
+	bool is_guarded; /* the primary had the lease and an armed watchdog */
 	/*
 	 * The standbys that have streamed WAL of this term, so that their WAL
 	 * is a prefix of the primary's.
@@ -30,10 +30,11 @@ struct loss_report {
 
 struct loss_facts {
 	struct loss_report last;
-	bool is_ended; /* its node is gone, and its lease has expired */
+	/* The primary's node has left the view, and its lease has expired. */
+	bool is_ended;
 	/*
-	 * How long the primary may have written after its reported position was
-	 * read, that is, until the end of its lease.
+	 * How long the primary may have gone on writing: from the reading of
+	 * last.position to the end of its lease.
 	 */
 	int64_t unreported_ms;
 	int64_t most_ms; /* the limit for unreported_ms */
@@ -51,9 +52,9 @@ enum loss_verdict {
 };
 
 /*
- * Decides whether max_lag_bytes waives an empty rule of owner for the
- * candidate, asking. ret_loss is valid for LOSS_TOO_MUCH, LOSS_TOO_OLD and
- * LOSS_ALLOWED.
+ * Decides whether max_lag_bytes allows the promotion of the candidate `asking`,
+ * although the primary `owner` may have acknowledged commits alone (an empty
+ * rule). ret_loss is valid for LOSS_TOO_MUCH, LOSS_TOO_OLD and LOSS_ALLOWED.
  */
 enum loss_verdict decide_loss(const struct loss_facts *facts,
     const struct member *owner, const struct candidate *asking,

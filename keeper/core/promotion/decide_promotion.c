@@ -49,8 +49,9 @@ is_behind(const struct candidate *asking, const struct candidate *other)
 }
 
 /*
- * The functions below are the vetoes that apply before any rule is checked. The
- * first one that holds is reported. "asking" is the candidate.
+ * Each function from here to the table `vetoes` tests one reason against a
+ * promotion, before any rule is checked. The first reason that holds is
+ * reported. `asking` is the candidate.
  */
 
 static bool
@@ -145,7 +146,10 @@ cascaded(const struct promotion_facts *facts, const struct candidate *asking)
 	return asking->cascaded;
 }
 
-/* Set by the parameter never_promoted. A running primary is not affected. */
+/*
+ * The parameter never_promoted lists the candidate. A running primary is not
+ * affected.
+ */
 static bool
 excluded(const struct promotion_facts *facts, const struct candidate *asking)
 {
@@ -163,11 +167,11 @@ unguarded(const struct promotion_facts *facts, const struct candidate *asking)
 /*
  * A standby that was started by hand may have written WAL of its own. It can
  * then have the highest position and still lack acknowledged commits, so it is
- * not promoted. It still counts in the check of another candidate, because a
- * position that is too high can only prevent a promotion.
+ * not promoted. Its position still counts when another candidate is checked,
+ * because a position that is too high can only prevent a promotion.
  *
  * The recorded primary is exempt because it has all commits, and a running
- * primary because the veto would stop it.
+ * primary is exempt because the veto would make Pacemaker stop it.
  */
 static bool
 ran_alone(const struct promotion_facts *facts, const struct candidate *asking)
@@ -178,9 +182,11 @@ ran_alone(const struct promotion_facts *facts, const struct candidate *asking)
 	       !record_is_primary(facts->record, &asking->data);
 }
 
-/* After an unknown setting or a syntax error in postgresql.conf, the server
- * ignores every reload, so its synchronous standbys could not be set. The
- * promotion would fail, and leave a server that does not start again. */
+/*
+ * While postgresql.conf has an unknown setting or a syntax error, the server
+ * ignores every reload, so the keeper could not set synchronous_standby_names.
+ * The promotion would fail, and leave a server that does not start again.
+ */
 static bool
 no_reload(const struct promotion_facts *facts, const struct candidate *asking)
 {
@@ -196,8 +202,11 @@ remote(const struct promotion_facts *facts, const struct candidate *asking)
 	       facts->gate != REGION_GATE_OFFERED;
 }
 
-/* The candidate must have cut its stream from the old primary. A running
- * primary has none, and may get a grant with a higher term. */
+/*
+ * The candidate must have cut its stream from the old primary. A running
+ * primary is exempt: it receives no stream, and asks for a grant only to get a
+ * higher term.
+ */
 static bool
 not_refusing(
     const struct promotion_facts *facts, const struct candidate *asking)
@@ -206,9 +215,12 @@ not_refusing(
 	return !asking->refusing && !asking->is_primary;
 }
 
-/* In a switch of regions, the other region has stopped its primary and offered
+/*
+ * In a switch of regions, the other region has stopped its primary and offered
  * the end of its WAL. The candidate must have reached that position, or it may
- * lack acknowledged commits. This region's record has no rule about them. */
+ * lack acknowledged commits. No rule in this region's record covers those
+ * commits.
+ */
 static bool
 is_behind_offer(
     const struct promotion_facts *facts, const struct candidate *asking)
@@ -217,8 +229,11 @@ is_behind_offer(
 	       !decide_region_has(&asking->position, &facts->offer);
 }
 
-/* Without rules, nothing is known about earlier primaries. So all databases
- * must answer, and only the one with the latest WAL may be promoted. */
+/*
+ * While the record has no rules, nothing is known about earlier primaries. So
+ * all nodes with this database must answer, and only the one with the latest
+ * WAL may be promoted.
+ */
 static bool
 first_needs_all(
     const struct promotion_facts *facts, const struct candidate *asking)
@@ -228,7 +243,7 @@ first_needs_all(
 	       facts->ncandidates < facts->ndatabases;
 }
 
-/* Returns the first database with later WAL, or NULL if there is none. */
+/* Returns the first node whose WAL is later than the candidate's, or NULL. */
 static const struct candidate *
 find_later(const struct promotion_facts *facts, const struct candidate *asking)
 {
@@ -331,8 +346,11 @@ judge_group(const struct promotion_facts *facts, const struct rule_group *group,
 	return verdict;
 }
 
-/* One safe group is enough, because each commit needed acknowledgements from
- * all groups. */
+/*
+ * Checks the three conditions for one rule. For a failover, one safe group is
+ * enough, because each commit needed acknowledgements from all groups of the
+ * rule.
+ */
 static struct promotion_verdict
 judge_rule(const struct promotion_facts *facts, const struct rule *rule,
     const struct candidate *asking)
@@ -433,7 +451,7 @@ decide_promotion_halt(enum promotion_veto veto)
 	return "";
 }
 
-/* Sets why to the reason, without the candidate's name. */
+/* Sets why to the reason for the veto, without the candidate's name. */
 static void
 explain_veto(const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, const char *(*name)(uint32_t node),

@@ -37,7 +37,10 @@
 
 struct why;
 
-/* A standby whose attempts to refuse the old primary have failed so far. */
+/*
+ * A standby that has tried to disconnect from the old primary for a promotion,
+ * so far without success.
+ */
 struct promotion_laggard {
 	uint32_t node;
 	const char *why;
@@ -50,11 +53,14 @@ struct promotion_facts {
 	/* The members of the view that have answered, each at most once. */
 	unsigned ncandidates;
 	struct candidate candidates[PARTITION_NODES_MAX];
-	/* Configured databases; all must answer before the first grant. */
+	/*
+	 * The number of nodes with this database; all must answer before the
+	 * first grant.
+	 */
 	unsigned ndatabases;
 	/*
-	 * The record has another view or term than when the standbys were asked
-	 * to refuse, so their positions prove nothing:
+	 * The record's view or term has changed since the standbys were asked
+	 * to refuse the old primary, so their positions prove nothing: see
 	 * decide_refusal_is_held().
 	 */
 	bool is_outdated;
@@ -72,11 +78,18 @@ struct promotion_facts {
 	bool is_lite;
 	struct loss_facts loss;
 	enum region_gate gate;
-	/* The other region's end of WAL, if it is offered. */
+	/*
+	 * In a switch of regions: the end of the other region's WAL, which the
+	 * candidate must have.
+	 */
 	struct position offer;
-	/* Only for decide_takeover.h and decide_successor.h. */
+	/*
+	 * The next three members are used only by decide_takeover.h and
+	 * decide_successor.h.
+	 */
 	unsigned sync_least;
-	bool has_primary;    /* a primary runs, and its loss is only assumed */
+	/* A primary still runs; the simulation assumes its loss. */
+	bool has_primary;
 	bool is_loss_recent; /* a primary has reported in the last seconds */
 	/* Used only to explain the verdict to users. */
 	unsigned nlaggards;
@@ -117,8 +130,13 @@ struct promotion_verdict {
 	 * itself; 0 if there is none.
 	 */
 	uint32_t node;
-	const struct rule *rule;   /* points into facts->record, else NULL */
-	unsigned refusals, needed; /* only for PROMOTION_TOO_FEW */
+	/* The unsatisfied or waived rule in facts->record, or NULL. */
+	const struct rule *rule;
+	/*
+	 * For PROMOTION_TOO_FEW: how many standbys refuse the old primary, and
+	 * how many must.
+	 */
+	unsigned refusals, needed;
 	/*
 	 * The result of decide_loss() for an empty rule. With PROMOTION_SAFE,
 	 * LOSS_ALLOWED means that commits may be lost. With
@@ -131,8 +149,11 @@ struct promotion_verdict {
 
 struct promotion_verdict decide_promotion(const struct promotion_facts *facts);
 
-/* True if the record's last grant went to this data but its server does not
- * know the new term yet. The server may become primary at any moment. */
+/*
+ * True if the record's last grant went to this data, but the server's term
+ * (own_term) is still lower than the grant's. Such a server may become primary
+ * at any moment.
+ */
 bool decide_promotion_is_untaken(
     const struct record *record, const struct member *data, uint64_t own_term);
 
@@ -156,7 +177,10 @@ const struct promotion_laggard *decide_promotion_laggard(
     const struct promotion_facts *facts,
     const struct promotion_verdict *verdict);
 
-/* Returns the veto's text if it blocks every node's promotion, otherwise "". */
+/*
+ * Returns the veto's text if the veto blocks the promotion of every node,
+ * otherwise "".
+ */
 const char *decide_promotion_halt(enum promotion_veto veto);
 
 /* Explains the verdict in a sentence. name(node) returns a node's name. */

@@ -13,9 +13,10 @@ decide_refusal_counts(const struct candidate *candidate)
 }
 
 /*
- * A refusal must last until the outcome of the promotion is known. A grant in
- * the same view raises the term. After a change of view, the grant is either in
- * the new view's record or can never take effect.
+ * A refusal must last until the outcome of the promotion is known. That is the
+ * case once the term has changed, because a grant raises it. It is also the
+ * case once the view has changed: the grant is then either in the new view's
+ * record, or can never take effect.
  */
 bool
 decide_refusal_is_held(
@@ -35,8 +36,8 @@ decide_refusal_is_needed(const struct record *record, uint32_t node)
 }
 
 /*
- * True if a candidate may still rely on this refusal: it has not given up, and
- * its grant may be on the way.
+ * True if a candidate may still rely on this standby's refusal: the candidate
+ * has not given up, and its grant may still be recorded.
  */
 static bool
 is_counted_on(const struct refusal_facts *facts)
@@ -47,9 +48,10 @@ is_counted_on(const struct refusal_facts *facts)
 }
 
 /*
- * A standby that does not know the record's term would still accept the
- * previous primary. Until it has received the new term, it may follow the
- * recorded primary only.
+ * An openGauss standby rejects a primary whose term is lower than its own. So a
+ * standby that has the record's term may connect to any server, because it
+ * would reject the previous primary. A standby with a lower term would still
+ * accept the previous primary, and may therefore follow only the recorded one.
  */
 enum refusal_verdict
 decide_refusal(const struct refusal_facts *facts)

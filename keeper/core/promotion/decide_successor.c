@@ -7,7 +7,10 @@
 #include "keeper/services/group/wal_progress.h"
 #include "lib/why.h"
 
-/* A candidate with the verdicts that do not depend on its rank. */
+/*
+ * A candidate, with the results that are computed once before the candidates
+ * are compared.
+ */
 struct rival {
 	const struct candidate *is;
 	bool is_safe, yields, is_postponed;
@@ -45,7 +48,8 @@ judge_rivals(const struct promotion_facts *world, struct contest *ret_field)
 }
 
 /*
- * Each of these returns true if the other node is better in one respect.
+ * Each of the next functions returns true if the candidate `other` is a better
+ * successor than `own` in one respect.
  */
 
 static bool
@@ -63,9 +67,9 @@ is_granted_sooner(const struct rival *other, const struct rival *own)
 }
 
 /*
- * True if own must wait for replay, while other could be promoted much sooner
- * but is sick, defective or marked as last. Without this check, own would rank
- * above other, and the failover would wait.
+ * True if the promotion of `own` must wait for replay, while `other` could be
+ * promoted much sooner but is sick, defective or marked as last. Without this
+ * check, `own` would rank above `other`, and the failover would wait.
  */
 static bool
 need_not_wait(const struct rival *other, const struct rival *own)
@@ -106,7 +110,10 @@ has_later_wal(const struct rival *other, const struct rival *own)
 		   &other->is->position, &own->is->position) > 0;
 }
 
-/* Returns another node that could be promoted and is better, or 0. */
+/*
+ * Returns another node that could be promoted and for which is_better() holds,
+ * or 0.
+ */
 static uint32_t
 find_better(const struct contest *field, const struct rival *own,
     bool (*is_better)(const struct rival *other, const struct rival *own))
@@ -122,9 +129,10 @@ find_better(const struct contest *field, const struct rival *own,
 }
 
 /*
- * Ranks a candidate that may be promoted. A former primary is held back only
- * while a primary runs or for some seconds after its loss. Otherwise two former
- * primaries could wait for each other for ever.
+ * Ranks a candidate that may be promoted. A former primary gets no score
+ * (STANDING_FORMER) only while a primary runs, or for some seconds after the
+ * primary's loss. Otherwise two former primaries could wait for each other for
+ * ever.
  */
 static enum standing
 standing_of_promotable(const struct contest *field, const struct rival *own)
@@ -190,7 +198,10 @@ comes_before(const struct promotion_facts *world, const struct successor *one,
 	return decide_promotion_compare(&a->position, &b->position) > 0;
 }
 
-/* The candidates are sorted by node id, and equal ones keep that order. */
+/*
+ * An insertion sort. world lists the candidates by node id, and equally ranked
+ * ones keep that order.
+ */
 struct succession
 decide_succession(const struct promotion_facts *world)
 {

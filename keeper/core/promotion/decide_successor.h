@@ -19,13 +19,16 @@ struct why;
 
 /* A standby's rank as successor, from the worst to the best. */
 enum standing {
-	/* The next five get no promotion score. */
+	/* A node with one of the next five ranks gets no promotion score. */
 	STANDING_VETOED,         /* decide_promotion() refuses it */
 	STANDING_NEEDS_BUILD,    /* it must be rebuilt */
 	STANDING_YIELDS,         /* a standby with later WAL goes first */
 	STANDING_FEWER_GATEWAYS, /* another node reaches more gateways */
 	STANDING_FORMER,         /* it has just lost the primary role */
-	/* The others are promoted if no better node can be. */
+	/*
+	 * A node with one of the following ranks is promoted if no better node
+	 * can be.
+	 */
 	STANDING_POSTPONED, /* another node would get its grant much sooner */
 	STANDING_SICK,      /* it would not serve clients well */
 	STANDING_DEFECTIVE, /* another node has a lesser defect */
@@ -39,19 +42,23 @@ enum standing {
 struct successor {
 	uint32_t node;
 	enum standing standing;
-	uint32_t better; /* for STANDING_FEWER_GATEWAYS, that other node */
+	/* For STANDING_FEWER_GATEWAYS: the node that reaches more. */
+	uint32_t better;
 };
 
-/* All candidates, beginning with the best one. Equal standings are ordered by
- * the distance from the primary, then by their WAL, and then by node id. */
+/*
+ * All candidates, beginning with the best one. Among equal standings, the
+ * nearer zone comes first, then the later WAL, and then the lower node id.
+ */
 struct succession {
 	unsigned n;
 	struct successor ranks[PARTITION_NODES_MAX];
 };
 
 /*
- * Ranks all candidates of world, a simulated promotion. world->node only
- * identifies the node to which is_wanted applies.
+ * Ranks all candidates in world, the facts of a simulated promotion.
+ * world->node matters only if world->is_wanted is set: it is the node that an
+ * administrator has chosen.
  */
 struct succession decide_succession(const struct promotion_facts *world);
 
@@ -63,8 +70,8 @@ const struct successor *decide_succession_find(
     const struct succession *succession, uint32_t node);
 
 /*
- * Why the successor that `gaussha status` had announced was not promoted. These
- * values are stored in the history.
+ * Why the node that `gaussha status` had named as the next primary was not the
+ * one promoted. These values are stored in the history.
  */
 enum passing_reason {
 	PASSED_BY_PACEMAKER, /* it was fit, but Pacemaker chose another */
@@ -74,7 +81,10 @@ enum passing_reason {
 	PASSED_UNFIT,
 };
 
-/* Returns why world->node is promoted instead of the announced node. */
+/*
+ * Returns why world->node is promoted instead of `announced`, the node that
+ * `gaussha status` had named as the next primary.
+ */
 enum passing_reason decide_successor_passing(
     const struct promotion_facts *world, uint32_t announced);
 

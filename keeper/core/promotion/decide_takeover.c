@@ -5,8 +5,10 @@
 #include "keeper/services/group/wal_progress.h"
 #include "lib/why.h"
 
-/* A promote action may begin this long before the expected end of replay. Its
- * timeout allows for several times as much. */
+/*
+ * A promote action may begin at most this long before the expected end of the
+ * replay that it waits for. The action's timeout is several times as long.
+ */
 #define LEAD_MS 5000
 
 static bool
@@ -35,9 +37,9 @@ has_standbys_after(const struct promotion_facts *world, int64_t ms)
 }
 
 /*
- * Returns the shortest wait after which holds() is true, trying the end of each
- * standby's replay. Returns wait unchanged if that is long enough, or if no
- * replay helps.
+ * Returns the shortest wait after which holds() is true; the end of each
+ * standby's replay is tried. Returns `wait` unchanged if holds() is true by
+ * then, or if it never becomes true.
  */
 static struct replay_wait
 extend_until(const struct promotion_facts *world, struct replay_wait wait,
@@ -63,8 +65,8 @@ is_recorded_primary(const struct promotion_facts *world, uint32_t node)
 }
 
 /*
- * True if the standby could be promoted instead of the candidate, own, assuming
- * that no node had later WAL than the standby.
+ * True if `standby` could be promoted instead of the candidate `own`, assuming
+ * that no node had later WAL than `standby`.
  */
 static bool
 could_replace(const struct promotion_facts *world,
@@ -103,8 +105,9 @@ decide_takeover(const struct promotion_facts *world)
 
 /*
  * A replay that does not advance is ignored, because only the promotion itself
- * may resume it or end the queries that block it. The promote action of a
- * restarted primary also waits for the replay of its standbys.
+ * may resume it or end the queries that block it. If world->node is the
+ * recorded primary, its promote action lasts until commits return, so the
+ * replay of its standbys counts too.
  */
 uint32_t
 decide_takeover_postponed_by(const struct promotion_facts *world)
@@ -123,10 +126,10 @@ decide_takeover_postponed_by(const struct promotion_facts *world)
 }
 
 /*
- * True if the candidate should yield to this standby for now. Both conditions
- * expire: a standby counts as late only until shortly after its replay, and the
- * primary's loss is recent only for seconds. So the candidate does not wait for
- * ever if Pacemaker never promotes that standby.
+ * True if the candidate should leave the promotion to this standby for now: the
+ * standby's replay is late but has a known end, or the primary was lost only
+ * seconds ago. Both conditions expire, so the candidate does not wait for ever
+ * if Pacemaker never promotes that standby.
  */
 static bool
 is_worth_waiting_for(
@@ -138,8 +141,9 @@ is_worth_waiting_for(
 }
 
 /*
- * The recorded primary never yields. It has all WAL that any standby has, even
- * if it reports a lower position during its crash recovery.
+ * The recorded primary never leaves the promotion to a standby. It has all WAL
+ * that any standby has, even if it reports a lower position during its crash
+ * recovery.
  */
 uint32_t
 decide_takeover_yields_to(const struct promotion_facts *world)

@@ -27,32 +27,36 @@ struct replay_wait {
 struct takeover {
 	struct replay_wait grant;
 	struct replay_wait commits; /* never shorter than grant */
-	/* Commits wait for a standby that would be rebuilt, not promoted, if it
-	 * had later WAL. */
+	/*
+	 * The first commit waits for a standby that cannot be promoted instead
+	 * of the candidate. If that standby has later WAL than the candidate,
+	 * commits also wait for its rebuild.
+	 */
 	bool may_rebuild;
 };
 
 /*
- * Estimates the waits for the promotion of world->node. world is a simulated
- * promotion, in which all standbys refuse the old primary.
+ * Estimates how long the promotion of world->node would wait for the replay of
+ * standbys. world has the facts of a simulated promotion, in which all standbys
+ * refuse the old primary.
  */
 struct takeover decide_takeover(const struct promotion_facts *world);
 
 /*
- * Returns a node whose replay is advancing and would keep the promote action
- * waiting, or 0. Pacemaker cannot extend the timeout of an action, so the
- * action must not begin yet.
+ * Returns a node whose replay is advancing, but would keep the promote action
+ * of world->node waiting too long; otherwise 0. Pacemaker cannot extend the
+ * timeout of an action, so the action must not begin yet.
  */
 uint32_t decide_takeover_postponed_by(const struct promotion_facts *world);
 
 /*
  * Returns a standby that should be promoted instead of world->node, or 0. That
  * standby has later WAL, so it could follow world->node only after its replay
- * and a rebuild, and commits would wait for both. In the other direction no
- * rebuild is needed.
+ * and a rebuild, and commits would wait for both. If that standby is promoted
+ * instead, world->node can follow it without a rebuild.
  *
  * Promotion scores alone do not ensure this, because Pacemaker may still use
- * those from before the primary was lost.
+ * the scores from before the primary was lost.
  */
 uint32_t decide_takeover_yields_to(const struct promotion_facts *world);
 

@@ -17,13 +17,17 @@ forget_primary(struct loss_watch *watch)
 	*watch = (struct loss_watch){ .delivery = watch->delivery };
 }
 
-/* The reports that have waited during a stall arrive within this time. */
+/*
+ * After a stall of Corosync or of this keeper, the queued reports arrive within
+ * this time.
+ */
 #define BACKLOG_MS 500
 
 /*
- * Returns the time at which a report counts as sent. Every keeper reports twice
- * a second, so a longer gap means that Corosync or this keeper has stalled. The
- * reports that follow it may have been sent when the gap began.
+ * Returns the time at which a report that arrives now is assumed to have been
+ * sent. Every keeper reports twice a second, so a longer pause means that
+ * Corosync or this keeper has stalled. The reports that follow the pause may
+ * have been sent when it began.
  */
 static struct moment
 note_delivery(struct loss_delivery *delivery, struct moment now)
@@ -40,7 +44,10 @@ note_delivery(struct loss_delivery *delivery, struct moment now)
 		   : now;
 }
 
-/* Only a primary with max_lag_bytes reports the age of its position. */
+/*
+ * True for the report of a primary that has max_lag_bytes set; no other node
+ * reports lsn_age_ms.
+ */
 static bool
 is_of_primary(const struct report *report)
 {
@@ -80,9 +87,10 @@ note_follower(struct loss_report *last, const struct report *report)
 }
 
 /*
- * A primary that is reported to have stopped is forgotten, so that no loss is
- * allowed: its node is online and still has all commits. If the server only
- * fails to answer, its last position is kept.
+ * If the primary's keeper reports that the server has stopped, the last
+ * position is discarded, so that no loss is allowed: that node is online and
+ * still has all commits. If the server only fails to answer queries, the
+ * position is kept.
  */
 void
 loss_watch_on_report(
@@ -124,8 +132,9 @@ loss_watch_on_view(struct loss_watch *watch, const struct record *record,
 }
 
 /*
- * The sum of the age of a current report, one T_wait to detect the loss and
- * form a view, and one T_wait for the lease to expire.
+ * The limit is the sum of the greatest age of a valid report, one T_wait to
+ * detect the primary's loss and form a view, and one T_wait for the primary's
+ * lease to expire.
  */
 int64_t
 loss_watch_most_ms(int64_t wait_ms)
@@ -134,11 +143,12 @@ loss_watch_most_ms(int64_t wait_ms)
 }
 
 /*
- * The primary may have committed until the view without it began, so its end is
- * assumed a second later. If a quorum device votes in that view (was_lent), it
- * may have renewed the primary's lease without any member's knowledge, so
- * T_wait applies instead. The second that both include also covers the delivery
- * of the report.
+ * The primary may have committed until the view without it began, so it is
+ * assumed to have stopped one second after that, or at lease_over if that is
+ * later. If a quorum device votes in that view (was_lent), the device may have
+ * renewed the primary's lease without any member's knowledge, so T_wait
+ * replaces the second. Both margins also cover the time that the last report
+ * took to arrive.
  */
 void
 loss_watch_facts(const struct loss_watch *watch, int64_t wait_ms,

@@ -25,30 +25,39 @@ struct report;
  */
 
 /*
- * When the last report arrived, and when the last gap between reports began and
- * ended.
+ * When the last report of any node arrived, and when the last stall in the
+ * delivery of reports began and ended.
  */
 struct loss_delivery {
 	struct moment last_at, stalled_at, resumed_at;
 };
 
-/* All zero: nothing is known. */
+/* A zeroed struct means that no primary is known. */
 struct loss_watch {
 	struct loss_delivery delivery;
 	struct loss_report last;
 	struct moment read_at; /* when last.position was read, by our clock */
-	/* The active view that excludes the primary's node, and when it was
-	 * first seen; 0: there is none. */
+	/*
+	 * The number of the active view that lacks the primary's node, and when
+	 * this keeper first saw that view; 0: there is none.
+	 */
 	uint64_t view;
 	struct moment excluded_at;
-	bool was_lent; /* that view has been LOSS_VIEW_LENT */
+	/*
+	 * That view has at some time depended on a quorum device:
+	 * LOSS_VIEW_LENT.
+	 */
+	bool was_lent;
 };
 
 enum loss_view {
 	LOSS_VIEW_NONE,
 	LOSS_VIEW_ACTIVE,
-	/* Active with the vote of a quorum device other than the gateway, which
-	 * may have voted for the primary until a moment ago. */
+	/*
+	 * The view is active with the vote of a quorum device other than
+	 * GaussHA's own. That device may have voted for the primary's node
+	 * until a moment ago.
+	 */
 	LOSS_VIEW_LENT,
 };
 
@@ -61,9 +70,9 @@ void loss_watch_on_view(struct loss_watch *watch, const struct record *record,
     enum loss_view view, struct moment now);
 
 /*
- * Returns the longest time for which the primary may have committed after its
- * last report, if a takeover is to be allowed. wait_ms is T_wait: see
- * lease_time.h.
+ * Returns the limit for loss_facts.unreported_ms: max_lag_bytes allows no
+ * takeover if the primary may have committed for longer after its last report.
+ * wait_ms is T_wait: see lease_time.h.
  */
 int64_t loss_watch_most_ms(int64_t wait_ms);
 
@@ -81,13 +90,16 @@ void loss_watch_facts(const struct loss_watch *watch, int64_t wait_ms,
 void loss_limit_report(
     const struct database *database, struct moment now, struct report *report);
 
-/* Must be called regularly. */
+/* Updates database->loss_watch from the view. Must be called regularly. */
 void loss_limit_tick(struct database *database, struct moment now);
 
 void loss_limit_facts(const struct database *database, struct moment now,
     struct loss_facts *ret_facts);
 
-/* Returns the highest max_lag_bytes of the nodes that report; 0: it is off. */
+/*
+ * Returns the highest max_lag_bytes of this node and all reporting nodes; 0: no
+ * node has set it.
+ */
 uint32_t loss_limit_bytes(const struct database *database, struct moment now);
 
 /* Returns loss_watch_most_ms() for the present lease. */

@@ -23,8 +23,18 @@
  *    removes the old rules once enough standbys of the new rule have all
  *    earlier commits.
  *
- * Step 2 suffices because the record always has every rule that a primary may
- * be using. rule_change.h explains why.
+ * Step 2 suffices because the keeper records each rule before the primary uses
+ * it (rule_change.h). That leaves these exceptions, in which a failover can
+ * lose acknowledged commits:
+ *
+ * - An administrator changes a setting that bypasses the rule, such as
+ *   most_available_sync. The keeper records an empty rule only after it has
+ *   observed that setting (syncrep.c).
+ * - With mode=lite the administrator sets synchronous_standby_names, and the
+ *   record follows only after the keeper has observed the change (lite.h).
+ * - A foreign server streams under the name of a standby, and acknowledges in
+ *   its place. The keeper detects that only after 10 s (syncrep_facts.h).
+ * - A session lowers synchronous_commit for itself. No rule covers its commits.
  */
 #ifndef KEEPER_CORE_PROMOTION_PROMOTION_H
 #define KEEPER_CORE_PROMOTION_PROMOTION_H
@@ -41,8 +51,8 @@ enum promotion_step {
 
 enum promotion_event {
 	PROMOTION_ASKED,
-	PROMOTION_MAY,      /* all have answered; decide_promotion() agrees */
-	PROMOTION_VETOED,   /* decide_promotion() objects */
+	PROMOTION_MAY,      /* decide_promotion() permits the promotion */
+	PROMOTION_VETOED,   /* decide_promotion() forbids it */
 	PROMOTION_RECORDED, /* every member has stored the grant */
 	PROMOTION_REFUSED,  /* the record changed before the grant was stored */
 	PROMOTION_LEASED,   /* lease held, watchdog armed */
@@ -57,7 +67,8 @@ enum promotion_event {
 	 */
 	PROMOTION_STOPPED,
 	PROMOTION_WITHDRAWN,
-	PROMOTION_OFFERED, /* the grant went to the other region */
+	/* The record now offers the primary role to the other region. */
+	PROMOTION_OFFERED,
 };
 
 /* What the keeper does after a step. The result arrives as an event. */
@@ -77,7 +88,10 @@ enum promotion_effect {
 	 * Repeat decide_sync_names() until the grant is confirmed or outdated.
 	 */
 	PROMOTION_VERIFY,
-	/* Continue in rule_change.h with RULE_CHANGE_FOUND. */
+	/*
+	 * The promotion is confirmed: start the steps of rule_change.h with
+	 * RULE_CHANGE_FOUND.
+	 */
 	PROMOTION_HAND_ON,
 	/* Cancel the promotion, or demote the new primary. */
 	PROMOTION_WITHDRAW,
@@ -88,7 +102,7 @@ struct promotion_row {
 	enum promotion_event on;
 	enum promotion_step to;
 	enum promotion_effect effect;
-	const char *why; /* the reason for the log */
+	const char *why; /* the explanation that is logged */
 };
 
 /* Returns NULL if the event has no effect in that step. */

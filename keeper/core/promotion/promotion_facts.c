@@ -41,9 +41,9 @@ has_answered(const struct database *database, const struct report *report)
 
 /*
  * True if the promotion need not wait for this standby's answer. A standby
- * confirms its refusal only after it has replayed all received WAL. So one
- * whose replay is late, delayed, paused or blocked is skipped, unless it may
- * hold the only copy of a commit.
+ * confirms its refusal only after it has replayed all received WAL. So a
+ * standby whose replay is late, delayed, paused or blocked is skipped, unless
+ * it may hold the only copy of a commit.
  */
 static bool
 is_not_needed(const struct database *database, uint32_t node)
@@ -183,8 +183,9 @@ promotion_facts_are_enough(const struct database *database, struct moment now)
 
 /*
  * A running primary keeps writing, so its last observed position may be older
- * than its standbys' reports. An observation may be under way now, so only the
- * second one from now is certain to have started after those reports.
+ * than its standbys' reports. An observation of the server may be under way
+ * already, so wait for two: only the second is certain to have started after
+ * those reports.
  */
 bool
 promotion_facts_are_fresh(struct database *database)
@@ -209,14 +210,18 @@ promotion_facts_term(const struct promotion_facts *facts)
 	return highest;
 }
 
-/* How long to wait for further refusals. */
+/*
+ * How long a candidate normally waits for standbys that have not yet
+ * disconnected from the old primary.
+ */
 #define IMPROVES_MS 10000
 
 /*
- * True if it is still worth waiting for this node's refusal. The wait exceeds
- * IMPROVES_MS only if the node's replay will end in the first half of the
- * promotion's timeout. After a later grant the promotion could time out; the
- * server would then be restarted, and repeat its replay.
+ * True if it is still worth waiting for this node to disconnect from the old
+ * primary. The wait exceeds IMPROVES_MS only if the node's replay will end in
+ * the first half of the promotion's timeout. With a later grant, the promote
+ * action could time out; Pacemaker would then restart the candidate's server,
+ * which would have to repeat its replay.
  */
 static bool
 may_refuse_soon(
@@ -234,9 +239,10 @@ may_refuse_soon(
 }
 
 /*
- * True if the veto is due to a missing answer from the reporting node. That may
- * be the candidate itself: while it still replays, it answers its own request
- * only after its first attempt to refuse has timed out.
+ * True if the promotion is vetoed because the reporting node has not answered
+ * the request to refuse the old primary. That node may be the candidate itself:
+ * while its server still replays, its keeper answers only after the first
+ * attempt to refuse has timed out.
  */
 static bool
 is_awaited(const struct promotion_facts *facts,
@@ -271,11 +277,12 @@ promotion_facts_may_improve(const struct database *database,
 
 /*
  * Returns a standby's WAL position for a simulated promotion. A standby that
- * follows closely gets the primary's position. Otherwise the small differences
- * between such standbys would change the result all the time.
+ * follows closely is assumed to be at the primary's position. Otherwise the
+ * small differences between such standbys would change the result all the time.
  *
- * So does a standby that reports more WAL than the primary in the same term. It
- * cannot really be ahead: the primary's last report is just older.
+ * The same applies to a standby that reports more WAL than the primary in the
+ * same term. It cannot really be ahead: the primary's last report is just
+ * older.
  */
 static struct position
 position_of(const struct database *database, const struct report *report,
@@ -314,8 +321,8 @@ is_in_rule(const struct database *database, const struct report *report)
 
 /*
  * True if this standby lags while another one follows closely. If all lag, the
- * primary is probably lost, and lowered scores would only have to be raised
- * again during the failover.
+ * primary is probably lost, and lowered promotion scores would only have to be
+ * raised again during the failover.
  */
 static bool
 is_left_behind(
@@ -330,9 +337,9 @@ is_left_behind(
 }
 
 /*
- * True if the node's server was stopped or has died as the primary, and should
- * not be the first choice now. For another node, only a death is known, from
- * its report.
+ * True if the node's server was stopped, or has died as the primary, so that
+ * other nodes should be promoted first. The report of another node shows only a
+ * death, not a stop.
  */
 static bool
 holds_back(const struct database *database, const struct report *report)
@@ -397,7 +404,10 @@ promotion_facts_is_last(
 		   PREFERENCE_PROMOTED_LAST) != 0;
 }
 
-/* By this time after the loss of a primary, Pacemaker has the new scores. */
+/*
+ * Within this time after the loss of a primary, Pacemaker has received the
+ * standbys' new promotion scores.
+ */
 #define RECENT_LOSS_MS 10000
 
 void

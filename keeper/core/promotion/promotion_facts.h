@@ -39,8 +39,9 @@ bool promotion_facts_all_answered(
 
 /*
  * True if the candidate's own WAL position is recent enough to be compared with
- * the others'. A running primary must have been observed after their reports
- * arrived. Always true for a standby.
+ * the standbys' positions. If the candidate runs as primary, its server must
+ * have been queried after the standbys' reports arrived. Always true for a
+ * standby.
  */
 bool promotion_facts_are_fresh(struct database *database);
 
@@ -59,8 +60,10 @@ bool promotion_facts_may_improve(const struct database *database,
     const struct promotion_facts *facts,
     const struct promotion_verdict *verdict, struct moment now);
 
-/* Adds the standbys that have failed to cut their stream from the old primary.
- * The texts point into their reports. */
+/*
+ * Adds to facts->laggards the standbys that have failed to cut their stream
+ * from the old primary. The added strings point into those standbys' reports.
+ */
 void promotion_facts_add_laggards(const struct database *database,
     struct moment now, struct promotion_facts *facts);
 
@@ -79,9 +82,11 @@ uint64_t promotion_facts_term(const struct promotion_facts *facts);
 void promotion_facts_simulate(const struct database *database, uint32_t node,
     struct moment now, struct promotion_facts *ret_world);
 
-/* True if the node is promoted only when no other can be: by configuration,
- * because its replay is delayed, paused or blocked, or because a port is
- * closed. */
+/*
+ * True if the reporting node is promoted only when no other can be:
+ * promoted_last lists it, its replay is delayed, paused or blocked, one of its
+ * ports is unreachable, or it has given up the primary role too often.
+ */
 bool promotion_facts_is_last(
     const struct database *database, const struct report *report);
 

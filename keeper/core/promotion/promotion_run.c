@@ -19,7 +19,8 @@
 #include "lib/log.h"
 #include "lib/text.h"
 
-#define ANSWERS_MS   1000 /* how long a candidate waits for all members */
+/* How long a candidate waits for the answers of all members. */
+#define ANSWERS_MS   1000
 #define RAISE_MS     5000
 #define INCUMBENT_MS 30000
 
@@ -81,13 +82,17 @@ judge_promotion(struct database *database, struct moment now)
 	if (verdict.veto == PROMOTION_SAFE &&
 	    awaits_other_region(database, &facts, now))
 		return;
-	/* Pacemaker may have chosen this node before it lost its score. */
+	/*
+	 * Pacemaker may have chosen this node by a promotion score that was
+	 * withdrawn since, in favour of a standby with later WAL.
+	 */
 	if (verdict.veto == PROMOTION_SAFE &&
 	    promotion_facts_must_yield(database, now, &run->why))
 		verdict.veto = PROMOTION_IS_BEHIND;
 	log_info("%s: %s", database->name, run->why.text);
 	/*
-	 * A forced promotion may have been ordered after the agent's request.
+	 * Determine the cause again: an administrator may have forced the
+	 * promotion after the agent's request.
 	 */
 	if (facts.is_forced)
 		promotion_cause_find(database, "", now, run->cause);
@@ -186,7 +191,8 @@ propose_grant(struct database *database, struct moment now)
  * If this promotion may lose commits, enters it in the history before the
  * server is promoted. WAL of the new term wins every later comparison, so the
  * commits can be lost even if the promotion never finishes. Without the entry,
- * the nodes that have them would be rebuilt without keeping a copy.
+ * the nodes that have those commits would be rebuilt without keeping a copy of
+ * their data.
  */
 static void
 enter_possible_loss(struct database *database, struct moment now)
@@ -308,7 +314,8 @@ handle_event(
 	run->step = row->to;
 	database->grant = promotion_status_grant(run->step);
 	/*
-	 * With a veto or a rejected update, run->why is already more precise.
+	 * After a veto or a rejected update, keep run->why: it is more precise
+	 * than the table's text.
 	 */
 	if (row->to == PROMOTION_IDLE && event != PROMOTION_VETOED &&
 	    event != PROMOTION_REFUSED)
@@ -325,7 +332,10 @@ promotion_run_ask(struct database *database, const char *cause,
 {
 	struct promotion_run *run = &database->promotion_run;
 
-	/* A new request means that the previous promotion has ended. */
+	/*
+	 * An agent that requests a new promotion has stopped working on the
+	 * previous one.
+	 */
 	if (run->step == PROMOTION_WITHDRAWING)
 		run->is_given_up = true;
 	run->deadline = moment_after(now, deadline_ms);
@@ -390,9 +400,10 @@ promotion_run_give_up(struct database *database, struct moment now)
 }
 
 /*
- * If two nodes request at the same time, Corosync's order of delivery decides,
- * and the first one continues. A node that has a grant gives it up for a later
- * candidate, because the new grant will be newer.
+ * If two nodes request their promotion at the same time, the one whose request
+ * Corosync delivers first continues. A node that already has a grant gives it
+ * up for a later candidate, because that candidate's grant will have a higher
+ * term.
  */
 void
 promotion_run_on_call(struct database *database, uint32_t candidate,
@@ -416,7 +427,7 @@ promotion_run_on_call(struct database *database, uint32_t candidate,
 /*
  * Another node got a grant but did not become primary. The record now names
  * that node, with a higher term, so the standbys keep refusing the primary that
- * still runs here. Request a new grant for it.
+ * still runs here. Request a new grant for this primary.
  */
 void
 promotion_run_on_over(struct database *database, uint32_t candidate,
@@ -499,7 +510,10 @@ start_promotion(struct database *database, struct moment now)
 		why_set(&run->why, "%s", view_why_no_record(&database->view));
 		return;
 	}
-	/* The agent has found the server, but the keeper must see it, too. */
+	/*
+	 * The agent has found the server, but the keeper needs its own answer
+	 * from it.
+	 */
 	if (!observer_sees(database)) {
 		why_set(&run->why, "the keeper does not see its database yet");
 		return;
@@ -516,8 +530,9 @@ pursue_refusing(struct database *database, struct moment now)
 	const struct promotion_run *run = &database->promotion_run;
 
 	/*
-	 * Wait for a pending update of the record, which would cause a needless
-	 * veto.
+	 * Wait until Corosync has delivered our request, and until a pending
+	 * update of the record is complete; otherwise decide_promotion() would
+	 * needlessly veto.
 	 */
 	if (run->number == 0 || (view_is_active(&database->view) &&
 				    view_record(&database->view) == NULL))
@@ -608,8 +623,8 @@ promotion_run_tick(struct database *database, struct moment now)
 	struct promotion_run *run = &database->promotion_run;
 
 	/*
-	 * No server runs, so no old grant can take effect: the agent removes
-	 * trigger files before it starts one.
+	 * No server runs, so no earlier grant can take effect: the agent
+	 * removes trigger files such as "failover" before it starts a server.
 	 */
 	if (database->observer.is_found && database->observer.pid == 0)
 		forget_grant(database);

@@ -24,12 +24,17 @@ struct message_call;
 
 struct promotion_run {
 	enum promotion_step step;
-	bool is_asked;    /* a promotion is requested, but has not started */
-	bool is_handover; /* the grant is for the other region */
+	bool is_asked; /* a promotion is requested, but has not started */
+	/*
+	 * This run hands the primary role to the other region, instead of
+	 * promoting this node.
+	 */
+	bool is_handover;
 	uint64_t serial, view, call_term;
 	/*
-	 * Position of this node's request to refuse among those of the view; 0
-	 * until Corosync has delivered it.
+	 * The sequence number of this node's request to refuse the old primary,
+	 * among all such requests in the view; 0 until Corosync has delivered
+	 * the request.
 	 */
 	uint32_t number;
 	/*
@@ -39,10 +44,14 @@ struct promotion_run {
 	 */
 	unsigned nseen_wanted;
 	struct moment asked_at, called_at, deadline;
-	/* When the last request was rejected; else unset. */
+	/*
+	 * When this node's last request for a promotion was rejected; else
+	 * unset.
+	 */
 	struct moment refused_at;
 	struct moment lost_at; /* when the previous primary was lost */
-	uint64_t term;  /* of the grant; 0: none since the keeper started */
+	/* The term of this node's grant; 0: none since the keeper started. */
+	uint64_t term;
 	struct lsn lsn; /* end of the WAL at the time of the grant */
 	/*
 	 * The term of the present grant, or of the last grant whose outcome
@@ -52,10 +61,17 @@ struct promotion_run {
 	bool is_given_up; /* the agent has stopped promoting */
 	bool is_writable;
 	struct moment writable_at; /* valid if is_writable */
-	/* Forced, when it was requested or granted. */
+	/*
+	 * The promotion was forced, either when it was requested or when it was
+	 * granted.
+	 */
 	bool is_forced;
 	struct promotion_details details; /* for the history */
-	uint32_t announced; /* successor last announced while a primary ran */
+	/*
+	 * The node that the status last named as the next primary, while a
+	 * primary was running.
+	 */
+	uint32_t announced;
 	/* When the grant was entered in the history; 0 if it was not. */
 	int64_t entered_s;
 	struct give_way give_way;
@@ -71,8 +87,8 @@ void promotion_run_ask(struct database *database, const char *cause,
 
 /*
  * Requests a new grant, with a higher term, for the primary that runs on this
- * node. Returns false if the record does not name that server and its term, or
- * if a promotion is under way.
+ * node. Returns false if that server is not the recorded primary with the
+ * record's term, or if a promotion is under way.
  */
 bool promotion_run_renew(struct database *database, const char *cause,
     int64_t deadline_ms, struct moment now);
@@ -84,17 +100,23 @@ bool promotion_run_renew(struct database *database, const char *cause,
 void promotion_run_hand_over(
     struct database *database, struct moment deadline, struct moment now);
 
-/* The agent has cancelled the promotion and removed its trigger file. */
+/*
+ * Called when the agent has cancelled the promotion and removed the trigger
+ * file "failover".
+ */
 void promotion_run_give_up(struct database *database, struct moment now);
 
 /*
- * Corosync has delivered a candidate's request to refuse the old primary.
- * number is its position among the requests of this view.
+ * Called when Corosync has delivered a candidate's request to refuse the old
+ * primary. number is the request's sequence number in this view.
  */
 void promotion_run_on_call(struct database *database, uint32_t candidate,
     const struct message_call *call, uint32_t number, struct moment now);
 
-/* A candidate reports that its grant ended without a primary. */
+/*
+ * Called when a candidate reports that its attempt has ended without making it
+ * primary.
+ */
 void promotion_run_on_over(struct database *database, uint32_t candidate,
     const struct message_call *call, struct moment now);
 
@@ -102,10 +124,13 @@ void promotion_run_on_over(struct database *database, uint32_t candidate,
 void promotion_run_on_effect(
     struct database *database, enum view_effect effect, struct moment now);
 
-/* Pacemaker runs a recurring monitor, so no promote action is running. */
+/*
+ * Called at each recurring monitor action, which proves that no promote action
+ * is running on this node.
+ */
 void promotion_run_on_monitor(struct database *database);
 
-/* The server has stopped. */
+/* Called when this node's server has stopped. */
 void promotion_run_on_down(struct database *database, struct moment now);
 
 /* Checks peers, server and deadline, and takes the next step if possible. */

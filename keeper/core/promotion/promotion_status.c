@@ -20,13 +20,17 @@
 
 /* A grant normally takes less than this; a longer wait is reported. */
 #define USUAL_MS 1000
-/* A rejection is reported for this long; Pacemaker usually retries by then. */
+/*
+ * The status shows a rejected promotion for this long; Pacemaker usually
+ * retries by then.
+ */
 #define REFUSED_MS 5000
 
 /*
- * True if synchronous_standby_names may still be set for this grant. While the
- * record is being updated, no view is active or the server does not answer,
- * that remains possible.
+ * True if the keeper may still set synchronous_standby_names for this node's
+ * grant, so that the agent should keep waiting. That includes the times when
+ * the record is being updated, no view is active, or the server does not
+ * answer.
  */
 static bool
 waits_for_names(const struct database *database)
@@ -162,9 +166,10 @@ promotion_cause_find(const struct database *database, const char *asked,
 }
 
 /*
- * A restart makes clients wait until a standby has all WAL. A forced promotion
- * is excluded, because restored data has no standby until a rebuild has ended,
- * which may take longer than Pacemaker waits for a promotion.
+ * After a restart in place, clients wait until a standby has all WAL. A forced
+ * promotion does not count as such a restart, because restored data has no
+ * standby until a rebuild has ended, which may take longer than Pacemaker waits
+ * for a promotion.
  */
 bool
 promotion_cause_is_restart(
@@ -191,8 +196,8 @@ promotion_cause_since(const struct database *database, struct moment now)
 }
 
 /*
- * The target of a switchover is remembered too, because the request may expire
- * before another node is promoted.
+ * The target of a switchover is remembered too, because the switchover request
+ * may expire before another node is promoted.
  */
 void
 promotion_cause_note_successor(

@@ -18,7 +18,8 @@ struct database;
 struct promotion_verdict;
 
 /*
- * Fills in the agent's answer with the state, term and reason of the promotion.
+ * Fills in the answer to the agent with the state, term and reason of the
+ * promotion.
  */
 void promotion_status(const struct database *database, struct answer *answer);
 
@@ -33,8 +34,8 @@ const char *promotion_status_obstacle(
 bool promotion_status_has_grant(const struct database *database);
 
 /*
- * True if the watchdog is ready or the server is already primary. Otherwise
- * sets database->promotion_run.why to the reason.
+ * True if the watchdog is ready for a promotion, or if the server is already
+ * primary. Otherwise sets database->promotion_run.why to the reason.
  */
 bool promotion_status_is_guarded(struct database *database);
 
@@ -54,8 +55,7 @@ enum database_grant promotion_status_grant(enum promotion_step step);
 void promotion_cause_find(const struct database *database, const char *asked,
     struct moment now, char ret_cause[HISTORY_CAUSE_MAX]);
 
-/* Returns the time at which the last primary was lost, or now if no loss is
- * known. */
+/* Returns when the previous primary was lost, or `now` if no loss is known. */
 struct moment promotion_cause_since(
     const struct database *database, struct moment now);
 
@@ -66,13 +66,17 @@ struct moment promotion_cause_since(
 bool promotion_cause_is_restart(
     const struct database *database, const char *from, struct moment now);
 
-/* Remembers which node the status or a switchover names as the next primary. */
+/*
+ * Remembers which node `gaussha status` or a switchover names as the next
+ * primary, so that the history can explain why another node was promoted.
+ */
 void promotion_cause_note_successor(
     struct database *database, uint32_t successor, struct moment now);
 
 /*
  * Fills in the history's details of this node's grant: whether commits may be
- * lost, and why an announced successor was passed over.
+ * lost, and why the node that had been named as the next primary was not
+ * promoted.
  */
 void promotion_cause_detail(const struct database *database,
     const struct promotion_verdict *verdict, struct moment now,

@@ -31,8 +31,9 @@ region_grant_begin(const struct database *database, bool is_forced,
 	if (region.own.stance == REGION_LEADS)
 		return;
 	/*
-	 * A cluster without the parameter regions keeps its turn, so that it
-	 * does not replace the other cluster if the two are joined again.
+	 * A cluster whose parameter `regions` was removed keeps its turn
+	 * number, so that it does not displace the other cluster if the two are
+	 * paired again.
 	 */
 	if (!region_state_is_on(database))
 		turn = region.own.turn;

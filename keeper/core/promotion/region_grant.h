@@ -18,12 +18,18 @@ struct record;
 void region_grant_facts(const struct database *database, struct moment now,
     struct promotion_facts *facts);
 
-/* If the grant needs a new turn for this region, begins that turn in next. */
+/*
+ * If this region must begin a new turn (record/region.h) for the grant, records
+ * that turn in `next`, the changed copy of the record.
+ */
 void region_grant_begin(const struct database *database, bool is_forced,
     uint64_t term_seen, struct moment now, struct record *next);
 
-/* Changes the record so that it offers the next turn to the other region, with
- * the WAL of this node. Returns false if that region lacks any of it. */
+/*
+ * Changes `next`, a copy of the record, so that it offers the next turn to the
+ * other region, at the end of this node's WAL. Returns false if no offer is
+ * allowed yet, for example because that region lacks some of this WAL.
+ */
 bool region_grant_offer(const struct database *database,
     const struct promotion_facts *facts, struct moment now,
     struct record *next);

@@ -8,7 +8,10 @@
 #include "lib/log.h"
 
 #define FOR_MAX_MS 600000
-/* While the old primary is stopping, the request keeps this much time left. */
+/*
+ * While the old primary is stopping, the switchover request is extended so that
+ * it expires no sooner than this from now.
+ */
 #define STOPS_MS 5000
 
 void
@@ -49,8 +52,10 @@ switchover_forces_us(const struct database *database, struct moment now)
 	       switchover_is_for_us(database, now);
 }
 
-/* Extends the deadline while the old primary is being stopped, because a
- * shutdown writes all dirty buffers. */
+/*
+ * Extends the switchover's deadline while the old primary is being stopped. A
+ * shutdown can take long, because it writes all dirty buffers.
+ */
 static void
 wait_for_stop(struct switchover *switchover, struct moment now)
 {
@@ -62,9 +67,9 @@ wait_for_stop(struct switchover *switchover, struct moment now)
 }
 
 /*
- * True if a node other than the old and the requested primary got the grant.
- * The request is then dropped, because stopping that node would interrupt the
- * clients again.
+ * True if a third node, neither the old nor the requested primary, got the
+ * grant. The switchover is then dropped, because stopping that third node would
+ * interrupt the clients again.
  */
 static bool
 is_overtaken(const struct database *database)

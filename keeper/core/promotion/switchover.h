@@ -19,18 +19,19 @@ struct database;
 struct switchover_message;
 
 /*
- * How long a request lasts. A planned switchover must wait for a fast shutdown;
- * a forced one also for a majority and a rebuild.
+ * How long a request for another primary stays valid. A planned switchover must
+ * outlast a fast shutdown; a forced promotion may also wait for a majority and
+ * a rebuild.
  */
 #define SWITCHOVER_PLANNED_MS 30000
 #define SWITCHOVER_FORCED_MS  120000
 
 struct switchover {
 	uint32_t node; /* requested primary; 0: none */
-	uint32_t from; /* the recorded primary at that time */
+	uint32_t from; /* the recorded primary when the request arrived */
 	bool is_forced;
 	struct moment until;
-	struct moment latest;          /* limit for extensions of until */
+	struct moment latest; /* `until` is never extended beyond this */
 	char cause[HISTORY_CAUSE_MAX]; /* cause for the history; may be "" */
 };
 
@@ -44,7 +45,7 @@ bool switchover_forces_us(const struct database *database, struct moment now);
 /* Ends the request when it is fulfilled or has expired. */
 void switchover_tick(struct database *database, struct moment now);
 
-/* Ends the request on this node at once. */
+/* Discards this keeper's copy of the request at once. */
 void switchover_drop(struct database *database);
 
 #endif

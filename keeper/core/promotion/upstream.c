@@ -12,20 +12,22 @@
 #include "lib/text.h"
 
 /*
- * Timeout of an attempt to refuse. The candidate expects the replies to its
- * request within the same time.
+ * Timeout of the standby's attempt to disconnect from the old primary. The
+ * candidate waits equally long for the members' answers.
  */
 #define REFUSE_MS 1000
 /*
- * Pause before a failed refusal is retried. After the primary has lost power,
- * the dead connection blocks the standby's server for a while.
+ * Pause before a failed attempt to disconnect from the old primary is repeated.
+ * Attempts fail for a while after the primary has lost power, because the
+ * standby's server is blocked on the dead connection.
  */
 #define REFUSE_AGAIN_MS 100
 #define FOLLOW_MS       2000
-#define AGAIN_MS        1000 /* between attempts to end a refusal */
+/* The pause between attempts to let the standby connect again. */
+#define AGAIN_MS 1000
 /*
- * For this long after the loss of the primary, a standby refuses it unasked,
- * because a candidate's request is expected.
+ * For this long after the loss of the primary, a standby refuses that primary
+ * without a candidate's request, because such a request is expected.
  */
 #define AHEAD_MS 10000
 /*
@@ -33,8 +35,9 @@
  */
 #define RECEIVED_MS 50
 /*
- * The reason for a failed refusal is discarded after this time. Pacemaker
- * retries a rejected promotion sooner.
+ * The reason why the standby could not refuse the old primary is discarded
+ * after this time. Pacemaker retries a rejected promotion sooner, so an older
+ * reason is out of date.
  */
 #define STALE_MS 30000
 
@@ -109,8 +112,8 @@ mark_processed(struct database *database, uint32_t n, struct moment now)
 }
 
 /*
- * Handles the result of an attempt to refuse. A failure is reported to the
- * other nodes too, so that the candidate does not wait in vain.
+ * Handles the result of an attempt to refuse the old primary. A failure is
+ * reported to the other nodes too, so that the candidate does not wait in vain.
  */
 void
 upstream_on_answer(struct database *database,
@@ -120,7 +123,10 @@ upstream_on_answer(struct database *database,
 
 	database->upstream.failed_at = MOMENT_UNSET;
 	database->upstream.failure.text[0] = '\0';
-	/* The refusal failed: drop the cached state. */
+	/*
+	 * After a failure, an earlier observation that the standby refuses its
+	 * primary is no longer reliable.
+	 */
 	if (answer->outcome != DB_WORKER_DONE) {
 		observer_forget_refusal(database);
 		database->upstream.failed_at = now;
@@ -173,10 +179,10 @@ is_in_ring(const struct partition_verdict *verdict, uint32_t node)
 }
 
 /*
- * True if the primary's server on this node has stopped and will not be
- * restarted there as primary. It stays true after the demote action has
- * restarted the server as a standby, which happens before a candidate requests
- * the refusals.
+ * True if the server on `node`, the recorded primary's node, has stopped and
+ * will not be restarted there as primary. The result stays true after the
+ * demote action has restarted that server as a standby, which happens before a
+ * candidate requests the refusals.
  */
 static bool
 has_ended(const struct database *database, uint32_t node, struct moment now)
@@ -188,7 +194,8 @@ has_ended(const struct database *database, uint32_t node, struct moment now)
 		return false;
 	/*
 	 * A keeper that has just started reports no server until it has found
-	 * it. If WAL still arrives, the primary is alive.
+	 * the process. If this standby still receives WAL, the primary is
+	 * alive.
 	 */
 	if (!peers_get(&database->peers, node)->has_run &&
 	    database->observer.seen.state.receiving)
@@ -199,10 +206,11 @@ has_ended(const struct database *database, uint32_t node, struct moment now)
 }
 
 /*
- * Returns the record that names the primary whose loss is watched for. With a
- * quorum device, the survivor of two nodes has no active view until the other's
- * lease has expired. If its stream has already ended, the stored record is used
- * instead, because a refusal then cannot harm a live primary.
+ * Returns the record from which is_primary_lost() takes the primary, or NULL.
+ * With a quorum device, the survivor of two nodes has no active view until the
+ * other node's lease has expired. If the survivor's stream has already ended,
+ * its stored record is used instead, because a refusal then cannot harm a live
+ * primary.
  */
 static const struct record *
 record_for_loss(const struct database *database)
@@ -259,10 +267,10 @@ note_loss(struct database *database, struct moment now)
 }
 
 /*
- * True if the standby should refuse the lost primary before any request.
- * Disconnecting from a dead primary takes the server up to 1 s. The keeper
- * begins while Pacemaker still fences or demotes, so that the candidate gets
- * its answer without delay.
+ * True if the standby should refuse the lost primary before a candidate
+ * requests that. Disconnecting from a dead primary takes the server up to 1 s.
+ * The keeper begins while Pacemaker still fences or demotes, so that the
+ * candidate gets its answer without delay.
  */
 static bool
 refuses_early(const struct database *database, struct moment now)
@@ -275,9 +283,10 @@ refuses_early(const struct database *database, struct moment now)
 }
 
 /*
- * True if the standby's WAL position was read after the primary was lost. That
- * must precede an early refusal: Pacemaker chooses the successor by the
- * position, and the database worker cannot read it during the refusal.
+ * True if the standby's WAL position was read after the primary was lost. The
+ * keeper waits for this before it refuses the primary unasked: Pacemaker
+ * chooses the successor by that position, and the database worker cannot read
+ * it while it is busy with the refusal.
  */
 static bool
 was_observed_since_loss(const struct database *database)
@@ -286,8 +295,10 @@ was_observed_since_loss(const struct database *database)
 		   database->observer.observed_at) >= 0;
 }
 
-/* Returns true if a failed refusal must be repeated, because a candidate still
- * waits for it. */
+/*
+ * Returns true if a failed attempt to refuse the old primary must be repeated,
+ * because a candidate waits for the refusal or is expected to.
+ */
 static bool
 must_try_again(const struct database *database, struct moment now)
 {
@@ -300,9 +311,9 @@ must_try_again(const struct database *database, struct moment now)
 }
 
 /*
- * True if the refusal may resume a paused replay, and end queries that block
- * replay. That is justified only if this node is a candidate, or a promotion
- * needs its answer.
+ * True if, in order to refuse the old primary, the keeper may resume a paused
+ * replay and end queries that block replay. That is justified only if this node
+ * is a candidate, or if a promotion needs this node's answer.
  */
 static bool
 may_resume_replay(const struct database *database)
@@ -332,10 +343,10 @@ attempt_refusal(struct database *database, struct moment now)
 		!must_try_again(database, now)))
 		return;
 	/*
-	 * Answer at once if there is nothing to refuse: no server runs, or it
-	 * is a primary, or it is a cascaded standby in the region that does not
-	 * lead. Such a standby is in no rule, and would need a second to
-	 * refuse.
+	 * Answer the candidates at once if no stream must be cut: no server
+	 * runs here, or the server is a primary, or it is a cascaded standby in
+	 * the region that does not lead. Such a standby is in no rule, and
+	 * would need a second to disconnect.
 	 */
 	if (database->observer.pid == 0 || observer_sees_primary(database) ||
 	    (!region_state_leads(database) &&
@@ -344,7 +355,10 @@ attempt_refusal(struct database *database, struct moment now)
 		return;
 	}
 	request.prove = may_resume_replay(database);
-	/* A running refusal also answers requests that arrive meanwhile. */
+	/*
+	 * An attempt that is already running also answers the requests that
+	 * have arrived since it began.
+	 */
 	if (!db_worker_is_busy_with(
 		&database->observer.worker, DB_WORKER_REFUSE) &&
 	    observer_ask(database, &request, REFUSE_MS, now) == 0)
@@ -390,8 +404,8 @@ follows(const struct database *database, const char *host)
 
 /*
  * True if the primary's commits wait for lack of standbys, and this standby may
- * become synchronous. The rule cannot show that, because a standby is added to
- * it only once it streams.
+ * become synchronous. The record's rule cannot show that this standby is
+ * needed, because a standby is added to the rule only once it streams.
  */
 static bool
 is_missed_by(const struct database *database, const struct report *primary)
@@ -448,8 +462,10 @@ is_cascade(const struct database *database)
 	return database->observer.seen.state.role == ROLE_CASCADE_STANDBY;
 }
 
-/* Returns true if it is too early for another attempt. There is no delay before
- * following a new primary. */
+/*
+ * Returns true if it is too early for another attempt to let the standby
+ * connect. The first attempt to follow a new primary is never delayed.
+ */
 static bool
 was_tried_lately(const struct database *database, struct moment now)
 {
@@ -492,8 +508,11 @@ end_refusal(struct database *database, struct moment now)
 	case REFUSAL_STAYS:
 		break;
 	case REFUSAL_FOLLOWS:
-		/* A cascaded standby streams from standbys only, so it cannot
-		 * acknowledge commits of a primary. */
+		/*
+		 * A cascaded standby may choose its upstream freely: it streams
+		 * from standbys only, so it cannot acknowledge commits of the
+		 * old primary.
+		 */
 		if (is_cascade(database))
 			release_upstream(database, now);
 		else
@@ -515,8 +534,9 @@ end_refusal(struct database *database, struct moment now)
 }
 
 /*
- * Discards the reason for a failed refusal once it no longer matters. It is
- * kept between two requests, because it explains why there is no primary.
+ * Discards the reason for a failed refusal once it no longer matters. The
+ * reason is kept between two attempts of a candidate, because it explains why
+ * there is no primary.
  */
 static void
 forget_failure(struct database *database, struct moment now)

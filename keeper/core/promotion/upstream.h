@@ -7,8 +7,8 @@
  * decide_refusal() allows it.
  *
  * The requests ("calls") are numbered from the start of a view. All members
- * receive them in the same order, so a report that has processed n requests
- * answers the first n of them.
+ * receive them in the same order, so a member that reports the number n has
+ * answered the first n requests.
  */
 #ifndef KEEPER_CORE_PROMOTION_UPSTREAM_H
 #define KEEPER_CORE_PROMOTION_UPSTREAM_H
@@ -32,14 +32,19 @@ struct upstream {
 	struct upstream_call calls[PARTITION_NODES_MAX];
 	uint64_t view; /* the view to which the next three fields belong */
 	uint32_t ncalls;
-	uint32_t nprocessed; /* processed requests, as reported to the others */
+	/* How many calls this node has answered in its reports. */
+	uint32_t nprocessed;
 	/*
-	 * Number of requests that the running attempt to refuse will answer; 0
-	 * if no attempt is running.
+	 * How many of the candidates' requests will be answered when the
+	 * running attempt to refuse the old primary ends; 0 if no attempt is
+	 * running.
 	 */
 	uint32_t nattempted;
 	struct moment tried_at;
-	/* When the last attempt to refuse failed; unset if it succeeded. */
+	/*
+	 * When the last attempt to refuse the old primary failed; unset if it
+	 * succeeded.
+	 */
 	struct moment failed_at;
 	struct why failure; /* why it failed; "" once that no longer matters */
 	/* When the recorded primary was lost; unset while it is online. */
@@ -65,13 +70,22 @@ void upstream_on_over(struct database *database, uint32_t candidate,
 void upstream_on_answer(struct database *database,
     const struct db_worker_answer *answer, struct moment now);
 
-/* Returns decide_refusal()'s verdict on whether the refusal may end now. */
+/*
+ * Returns decide_refusal()'s verdict on whether this standby may connect to a
+ * primary again.
+ */
 enum refusal_verdict upstream_verdict(const struct database *database);
 
-/* Starts requested refusals, and ends refusals that are no longer needed. */
+/*
+ * Disconnects the standby from the old primary if a candidate has requested
+ * that, and lets it connect again when no promotion depends on the refusal.
+ */
 void upstream_tick(struct database *database, struct moment now);
 
-/* The database worker was stopped, so a pending refusal is never answered. */
+/*
+ * Called when the database worker was stopped, because a running attempt to
+ * refuse the old primary will then get no answer.
+ */
 void upstream_forget_attempt(struct database *database);
 
 #endif

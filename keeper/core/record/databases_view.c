@@ -14,8 +14,10 @@ has_same_members(const struct record *a, const struct record *b)
 		   a->nmembers * sizeof(a->members[0])) == 0;
 }
 
-/* Returns the first database by name. Databases that never had a view are
- * ignored. */
+/*
+ * Returns the database whose name sorts first, among those that have ever had a
+ * view.
+ */
 static const struct database *
 find_first(const struct keeper *keeper)
 {

@@ -14,20 +14,22 @@ struct partition_verdict;
 struct view_summary;
 
 /*
- * Summarizes the views of all databases. The summary's record is that of the
- * first database by name.
+ * Summarizes the views of all databases. ret_view->record is the record of the
+ * database whose name sorts first.
  */
 void databases_view(const struct keeper *keeper, struct view_summary *ret_view);
 
 /*
- * Returns the nodes of which a majority is needed. The databases' records are
- * updated one after the other, so the largest set counts. NULL if any record
- * uses corosync's own votes.
+ * Returns the electors: the nodes of which a majority is needed. The databases'
+ * records are updated one after the other and may differ, so this returns the
+ * largest set. NULL if any record uses the votes of corosync.conf instead.
  */
 const struct electors *databases_electors(const struct keeper *keeper);
 
-/* Replaces the votes in verdict by those of the electors. Returns false without
- * a change if any record uses corosync's own votes. */
+/*
+ * Rewrites verdict so that only electors have a vote. Returns false without a
+ * change if any database's record uses the votes of corosync.conf.
+ */
 bool databases_weigh(
     const struct keeper *keeper, struct partition_verdict *verdict);
 

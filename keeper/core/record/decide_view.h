@@ -11,12 +11,15 @@
 #include "cpg/partition.h"
 #include "keeper/core/record/record.h"
 
-/* What a keeper reports about its stored data when a group forms. */
+/*
+ * The first message of a keeper when a view forms. It describes the keeper's
+ * struct stored_state.
+ */
 struct greeting {
 	uint64_t promise;
 	bool counts;
 	bool blank; /* its record is empty: record_is_blank() */
-	/* The fields below describe its record. */
+	/* The fields below are copied from the sender's record. */
 	uint64_t view, seq;
 	struct electors electors;
 };
@@ -32,7 +35,10 @@ bool decide_view_greeting(const struct partition_group *group,
     const struct greeting greetings[], uint32_t node,
     struct greeting *ret_greeting);
 
-/* Returns the electors of the newest record. */
+/*
+ * Returns the electors of the newest record that any of the greetings
+ * describes.
+ */
 const struct electors *decide_view_electors(
     const struct partition_group *group, const struct greeting greetings[]);
 
@@ -58,21 +64,30 @@ bool decide_view_has_witnesses(const struct partition_group *group,
     const struct greeting greetings[], const struct partition_verdict *verdict);
 
 /*
- * True if this node's record counts toward the majority by now, but did not
- * when it sent its greeting. It must then greet again; otherwise the others
- * would not count it until the next view, which may never come.
+ * True if this node's record has begun to count toward the majority since the
+ * node sent its greeting. The node must then send the greeting again; otherwise
+ * the others would not count it until the next view, which may never come.
  */
 bool decide_view_greets_again(
     const struct stored_state *stored, const struct greeting *sent);
 
-/* The number of the next view, which is above all promised numbers. */
+/*
+ * Returns the number of the next view: one above the highest number that any of
+ * the n keepers has promised.
+ */
 uint64_t decide_view_number(const struct greeting greetings[], unsigned n);
 
-/* Must the promise be stored before this node takes part in the view? */
+/*
+ * True if this node must store its promise to join no view below number, before
+ * it takes part in the view with that number.
+ */
 bool decide_view_must_promise(
     const struct stored_state *stored, uint64_t number);
 
-/* Bit i of answered is set if member i of n has answered. */
+/*
+ * True if all n members have answered, and this node (index self) is one of
+ * them. Bit i of answered is set if member i has answered.
+ */
 bool decide_view_all_answered(uint32_t answered, unsigned n, unsigned self);
 
 /* True if this update directly follows the stored record. */
@@ -80,12 +95,11 @@ bool decide_view_follows(
     const struct stored_state *stored, const struct record *update);
 
 /*
- * Returns true if this node sends its history to the others when the group
- * changes.
+ * Returns true if this node must send its history of promotions to the others,
+ * after the keepers' group has changed.
  *
  * A node that joins has missed recent entries, and may have the lowest node id.
- * So in each part of the merged group, one node sends: the lowest among the
- * nodes that were already together.
+ * So one node of each former group sends: the one with the lowest id.
  */
 bool decide_history_sender(uint32_t self, const struct partition_group *before,
     const struct partition_group *now);

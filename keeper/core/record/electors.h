@@ -17,8 +17,8 @@
 struct electors {
 	unsigned n; /* 0: all nodes in corosync.conf, with their votes */
 	/*
-	 * All nodes are electors again, and a quorum device votes. Corosync's
-	 * own votes then apply, as with n == 0.
+	 * True if all nodes are electors again and a quorum device is
+	 * configured. The votes of corosync.conf then apply, as with n == 0.
 	 */
 	bool is_whole;
 	uint32_t nodes[PARTITION_NODES_MAX]; /* ascending */
@@ -31,14 +31,17 @@ bool electors_equal(const struct electors *a, const struct electors *b);
 unsigned electors_listed(
     const struct electors *electors, const struct partition_verdict *verdict);
 
-/* True if corosync's own votes are used. */
+/*
+ * True if the votes of corosync.conf apply, instead of one vote for each listed
+ * elector.
+ */
 bool electors_are_open(const struct electors *electors);
 
 /*
- * Replaces the votes in verdict: each elector has one, the other nodes have
+ * Rewrites verdict so that each elector has one vote, and the other nodes have
  * none. Electors that were removed from corosync.conf do not count. Returns
- * false without a change if there are none left or corosync's own votes are
- * used.
+ * false without a change if no elector is left, or if the votes of
+ * corosync.conf apply.
  */
 bool electors_weigh(
     const struct electors *electors, struct partition_verdict *verdict);

@@ -117,8 +117,8 @@ log_electors(const struct database *database, const struct electors *electors)
 
 /*
  * True if the quorum device's vote may count again, because all nodes are
- * electors and have been online for a while. With a device no elector is
- * removed, because the device makes up for lost nodes.
+ * electors and have been online for BACK_MS. A cluster with a device removes no
+ * elector, because the device's vote makes up for a lost node.
  */
 static bool
 becomes_whole(const struct electors_facts *facts,
@@ -182,8 +182,10 @@ last_of(uint32_t nodes)
 	return nodes;
 }
 
-/* The wanted set of electors. Nodes that joined or left only recently keep
- * their present status. */
+/*
+ * Returns the set of electors that decide_electors() approaches node by node. A
+ * node that joined or left only recently is neither added nor removed.
+ */
 static uint32_t
 find_target(const struct electors_facts *facts)
 {

@@ -13,13 +13,13 @@
 struct database;
 
 /*
- * The choice of the electors, the nodes of which a view needs a majority.
+ * The input of decide_electors(), which chooses the electors: the nodes of
+ * which a view needs a majority.
  *
  * Nodes that are lost for a long time are removed, one at a time, so that
  * further nodes may fail until two are left.
  *
- * Pure. A set of nodes is a bit mask: bit i is the i-th node listed in
- * corosync.conf.
+ * A set of nodes is a bit mask: bit i is the i-th node listed in corosync.conf.
  */
 
 struct electors_facts {
@@ -27,16 +27,16 @@ struct electors_facts {
 	uint32_t electors;
 	/* Members of this view whose record counts: see stored_state.counts. */
 	uint32_t here;
-	uint32_t stays; /* online for a while */
-	uint32_t lost;  /* offline for a while */
+	uint32_t stays; /* online for at least BACK_MS */
+	uint32_t lost;  /* offline for at least LOST_MS */
 };
 
 /*
  * Returns the next set of electors, with at most one node added or removed.
  *
  * The number of electors should be odd, because four tolerate no more failures
- * than three. To make it odd, a lost node is kept, or else an online node is
- * left out.
+ * than three. To make it odd, a lost node remains an elector, or else an online
+ * node is left out.
  */
 uint32_t decide_electors(const struct electors_facts *facts);
 
@@ -45,16 +45,16 @@ uint32_t decide_electors(const struct electors_facts *facts);
  * set does not change.
  *
  * With such a list, a node that is added to corosync.conf becomes an elector
- * only after it has been online for a while. Without it, a node that runs alone
- * would lose its majority until the new node has joined.
+ * only after it has been online for a while. Without the list, the only node of
+ * a cluster would lose its majority until the added node has joined.
  */
 bool decide_electors_must_name(
     const struct electors *electors, const struct partition_verdict *verdict);
 
 /*
- * Returns the number of votes that corosync should expect, so that it needs no
- * more than a majority of the electors. 0: no change. Only valid in a partition
- * that has this majority.
+ * Returns the value for corosync's expected_votes with which a majority of the
+ * electors has quorum, or 0 if no change is needed. Call it only in a partition
+ * that has such a majority.
  */
 unsigned decide_electors_expected(
     const struct electors *electors, const struct partition_verdict *verdict);

@@ -5,8 +5,11 @@
 
 #define LEASES_COUNT UINT32_C(4)
 
-/* Returns the sources of the pause, as bits of enum pause_order. A pause
- * without these bits is an administrator's, as in earlier releases. */
+/*
+ * Returns who has ordered the pause, as bits of enum pause_order. A paused
+ * record without these bits means an administrator, because older GaussHA
+ * versions know no other source.
+ */
 static uint32_t
 orders(const struct record *record)
 {

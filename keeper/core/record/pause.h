@@ -31,19 +31,25 @@ enum pause_order {
 bool pause_is_ordered(const struct record *record, enum pause_order by);
 
 /*
- * Starts or ends the pause of one source. pause_advance() makes the further
- * changes of state.
+ * Starts or ends the pause on behalf of the administrator or of the maintenance
+ * mode. pause_advance() later makes the remaining changes of state.
  */
 void pause_order(struct record *record, enum pause_order by, bool is_ordered);
 
-/* True if primaries and addresses need no lease. */
+/*
+ * True if the pause has reached the state in which primaries and virtual IPs
+ * need no lease.
+ */
 bool pause_frees_leases(const struct record *record);
 
 enum pause_next {
 	PAUSE_STAYS,
 	PAUSE_FREES, /* leases are no longer required */
 	PAUSE_ENDS,  /* promotions are allowed again */
-	/* An earlier release has ended the pause: clear record.marks. */
+	/*
+	 * A keeper of an older GaussHA version has ended the pause, but has
+	 * left record.marks set: clear them.
+	 */
 	PAUSE_TIDIES,
 };
 

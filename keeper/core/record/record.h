@@ -8,14 +8,23 @@
  *
  * A grant is the keepers' permission to promote a node. It is an update of the
  * record that names the new primary, adds its rule and raises the term, a
- * number that orders the primaries.
+ * number that orders the primaries. The promoted server is given that term and
+ * writes it into each WAL record, so the term also orders the servers' WAL
+ * (promotion/candidate.h).
  *
  * The record is used and changed only in an active view: a numbered group of
  * keepers that has a majority, and has installed the newest record of its
  * members (view.h). An update is complete when all members have stored it. Any
- * two majorities overlap, so every later view has that update. (For two nodes
- * with a quorum device, see the limit of a pair's record in
- * doc/developers/safety.md.)
+ * two majorities overlap, so every later view has that update.
+ *
+ * Of two nodes, one can form a view alone with the vote of a quorum device. The
+ * device stores no record, so such views need not overlap. GaussHA's own device
+ * (verdict.is_gateway) makes up for that: it never votes for a node that may
+ * have missed a later view. Any other device may, so a node that is alone with
+ * such a vote removes no standby from its rule (may_drop in
+ * sync/decide_sync_set.h). One limit remains: a node that serves alone has the
+ * only current record. If it commits without a standby (sync_least=0) and then
+ * loses that record, the other node may be promoted without those commits.
  *
  * The record is a plain value; unused entries are zero.
  */
@@ -31,11 +40,11 @@
 #endif
 
 struct record {
-	uint64_t view; /* the view in which it was installed; 0: none */
+	uint64_t view; /* the view that installed this record; 0: none */
 	uint64_t seq;  /* number of the update in that view */
 	unsigned nmembers;
 	uint32_t members[PARTITION_NODES_MAX]; /* nodes of that view */
-	uint64_t term;                         /* of the last grant */
+	uint64_t term;                         /* the term of the last grant */
 	/*
 	 * The node and data that received the last grant; node is 0 if none
 	 * did.
@@ -52,7 +61,8 @@ struct record {
 
 /* What a keeper stores on its disk for one database. */
 struct stored_state {
-	uint64_t promise; /* the node joins no view below this number */
+	/* This node has promised to join no view below this number. */
+	uint64_t promise;
 	/*
 	 * True if this node is a witness: its copy of the record counts toward
 	 * a view's majority. A new node, or one that has lost its file, may
@@ -85,9 +95,10 @@ bool record_add_rule(struct record *record, const struct rule *rule);
 void record_keep_last_rule(struct record *record);
 
 /*
- * Replaces the rules of earlier primaries by an empty rule of the present one,
- * which owns the last rule. An empty rule means that commits may exist on its
- * owner alone, so the earlier rules' standbys may then be rebuilt.
+ * Replaces the rules of earlier primaries by one empty rule of the present
+ * primary, which is the owner of the last rule. An empty rule states that
+ * commits may exist on its owner alone. The standbys that only the replaced
+ * rules named may then be rebuilt.
  *
  * The owner must have been promoted by the record's last grant, because only
  * then is it known to have all commits of the earlier primaries.
@@ -95,9 +106,10 @@ void record_keep_last_rule(struct record *record);
 void record_rest_on_owner(struct record *record);
 
 /*
- * Replaces all rules by one empty rule of the last rule's owner, which is
- * stricter than any of them. This frees space in a full record. The owner must
- * have been promoted by the record's last grant.
+ * Replaces all rules by one empty rule of the last rule's owner, to free space
+ * in a full record. That is safe, because an empty rule permits fewer
+ * promotions than any other. The owner must have been promoted by the record's
+ * last grant.
  */
 void record_rest_on_owner_alone(struct record *record);
 
@@ -105,14 +117,16 @@ void record_rest_on_owner_alone(struct record *record);
 const struct rule *record_last_rule(const struct record *record);
 
 /*
- * Records a grant to the rule's owner: makes it the primary with a term above
- * both the record's and term_seen, and adds the rule. Returns false without a
- * change if there is no room or no higher term.
+ * Records a grant to the rule's owner: makes the owner the primary with a term
+ * above both the record's and term_seen, and adds the rule. Returns false
+ * without a change if the rule cannot be added, or if the term would overflow.
  */
 bool record_grant(
     struct record *record, const struct rule *rule, uint64_t term_seen);
 
-/* True if the last grant went to this data. */
+/*
+ * True if the last grant went to this node with this incarnation of its data.
+ */
 bool record_is_primary(const struct record *record, const struct member *data);
 
 #endif

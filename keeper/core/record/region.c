@@ -4,10 +4,10 @@
 #include <string.h>
 
 /*
- * A cluster that does not lead packs its state into two incarnations. That of
- * the rule's owner has this bit, so that it is never 0, the offer's term in
- * bits 32 to 62, and the leader in bits 0 to 31. That of the primary is the
- * offer's LSN.
+ * A cluster that does not lead stores struct region in two incarnation ids of
+ * the record. The id of the rule's owner has this bit, so that it is never 0,
+ * the offer's term in bits 32 to 62, and the leader's node id in bits 0 to 31.
+ * The id of record.primary is the offer's LSN.
  */
 #define KNOWN (UINT64_C(1) << 63)
 

@@ -14,7 +14,8 @@
  *
  * A cluster that leads has an ordinary record. Otherwise the other region is
  * the recorded primary and owns the only rule, which is empty. So the record
- * keeps its format, and no release promotes a node by itself.
+ * keeps its format, and even a keeper that knows nothing of regions promotes no
+ * node without force.
  */
 #ifndef KEEPER_CORE_RECORD_REGION_H
 #define KEEPER_CORE_RECORD_REGION_H
@@ -26,8 +27,9 @@
 /* openGauss stores a term in 31 bits. */
 #define REGION_TURN_MAX (INT32_MAX / REGION_TERMS - 1)
 /*
- * The node id that stands for the other region as primary. As the owner of the
- * rule it has one of the next three ids, which encodes the region_stance.
+ * The node id that stands for the other region in record.primary. In the owner
+ * of the record's rule, the other region has the id REGION_NODE plus this
+ * region's enum region_stance.
  */
 #define REGION_NODE (UINT32_MAX - 3)
 
@@ -35,21 +37,28 @@ enum region_stance {
 	REGION_LEADS,
 	REGION_FOLLOWS,
 	/*
-	 * The other region took over while this one led. No node is rebuilt
-	 * until `gaussha region follow`.
+	 * The other region took over while this region was leading. No node is
+	 * rebuilt until `gaussha region follow`.
 	 */
 	REGION_HELD,
-	/* It follows again, and each node keeps a copy before its rebuild. */
+	/*
+	 * After `gaussha region follow`: this region follows again, and each
+	 * node keeps a copy of its data before it is rebuilt.
+	 */
 	REGION_RETURNS,
 };
 
 struct region {
 	enum region_stance stance;
-	uint64_t turn;   /* in which it leads, or the other region may lead */
+	/*
+	 * The turn in which this region leads, or else the other one may lead.
+	 */
+	uint64_t turn;
 	uint32_t leader; /* node that streams from the other region; or 0 */
 	/*
-	 * The offer of a planned switch: the other region may begin this turn
-	 * once it has the WAL up to this position. An LSN of 0 means no offer.
+	 * In a planned switch, this region's offer to the other: the other
+	 * region may begin the turn once it has the WAL up to this term and
+	 * LSN. An LSN of 0 means no offer.
 	 */
 	uint64_t offer_term;
 	struct lsn offer_lsn;
@@ -65,8 +74,9 @@ void region_follow(struct record *record, const struct region *region);
 
 /*
  * Begins a turn in which this cluster leads. heir is the node to be promoted.
- * If the cluster followed so far, the record gets a rule that only heir has the
- * other region's commits, which stays until its standbys have them too.
+ * If the cluster has followed so far, the record gets a rule which states that
+ * only heir has the other region's commits. That rule stays until heir's
+ * standbys have them too.
  */
 void region_lead(
     struct record *record, uint64_t turn, const struct member *heir);

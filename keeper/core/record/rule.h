@@ -61,7 +61,9 @@ struct rule_group {
 /* A commit must satisfy all groups. A rule without groups is empty: the primary
  * may have acknowledged commits without any standby. */
 struct rule {
-	/* The primary that the rule is for; in none of its groups. */
+	/*
+	 * The primary that uses the rule. It is a member of none of the groups.
+	 */
 	struct member owner;
 	unsigned ngroups;
 	struct rule_group groups[RULE_GROUPS_MAX];
@@ -73,15 +75,20 @@ bool rule_same_data(const struct member *a, const struct member *b);
 
 bool rule_equal(const struct rule *a, const struct rule *b);
 
-/* Inserts a member in order. Returns false if it exists or there is no room. */
+/*
+ * Inserts a member, sorted by node id. Returns false if the group has that node
+ * already, or is full.
+ */
 bool rule_group_add(struct rule_group *group, struct member member);
 
 /* Returns the member with this node id, whatever its incarnation, or NULL. */
 const struct member *rule_group_find(
     const struct rule_group *group, uint32_t node);
 
-/* Returns how many members must answer so that at least one of them has each
- * commit that k members had: members - k + 1. */
+/*
+ * Returns how many members of the group a failover must ask, so that at least
+ * one of them has each commit that any k members had: nmembers - k + 1.
+ */
 unsigned rule_group_overlap(const struct rule_group *group);
 
 /* True if one of the rule's groups contains the node, with any incarnation. */

@@ -51,8 +51,10 @@ has_votes(const struct view *view, bool quorate)
 					  view->greetings, &verdict));
 }
 
-/* True if this node may promise and decide, according to votequorum's last
- * notification. */
+/*
+ * True if the group has a majority according to votequorum's last notification.
+ * Only then may this node promise a view number or use the record.
+ */
 static bool
 is_quorate(const struct view *view)
 {
@@ -113,8 +115,10 @@ greet(struct view *view, struct view_effects *effects)
 	};
 }
 
-/* Each round stores the data, sends this node's message, and waits for all
- * members. */
+/*
+ * The next functions run one round of the protocol each: store what the round
+ * requires, send this node's message, and wait for the messages of all members.
+ */
 static void
 advance_greeting(struct view *view, struct view_effects *effects)
 {
@@ -196,8 +200,9 @@ advance_update(struct view *view, struct view_effects *effects)
 }
 
 /*
- * Once this node has stored the record of an active view, its copy is up to
- * date, and is marked as counting toward future majorities.
+ * Continues a pending update. Otherwise marks this node's record as counting
+ * toward future majorities, because a record that was stored in an active view
+ * is up to date.
  */
 static void
 advance_active(struct view *view, struct view_effects *effects)
@@ -285,8 +290,11 @@ view_on_verdict(struct view *view, const struct partition_verdict *verdict,
 	advance_view(view, ret_effects);
 }
 
-/* A member with a higher attempt number has seen more changes of this group.
- * All members then greet again with its number. */
+/*
+ * Notes a member's greeting. If its attempt number is higher than ours, the
+ * sender has seen more changes of the group; this node then adopts the number
+ * and greets again.
+ */
 static void
 on_greeting(struct view *view, const struct message *message, unsigned from)
 {
@@ -302,8 +310,8 @@ on_greeting(struct view *view, const struct message *message, unsigned from)
 /*
  * True if a is newer than b. Normally this is the order of record_cmp(),
  * because within a view the term only grows. But a node that was restored from
- * a snapshot can help to reuse a view number. The term then decides, so that
- * all members choose the same record.
+ * a disk snapshot has forgotten its promises, so two views can get the same
+ * number. The term then decides, so that all members choose the same record.
  */
 static bool
 is_newer(const struct record *a, const struct record *b)
@@ -323,8 +331,11 @@ on_promise(struct view *view, const struct message *message, unsigned from)
 	view->answered |= UINT32_C(1) << from;
 }
 
-/* A member installs only after it has received our promise, so this node is in
- * the same round. */
+/*
+ * Notes that a member has installed the record. A member does so only after all
+ * promises were delivered, including this node's, so this node is in the same
+ * round by then.
+ */
 static void
 on_installed(struct view *view, const struct message *message, unsigned from)
 {
@@ -371,9 +382,9 @@ view_on_message(struct view *view, const struct message *message,
 
 	ret_effects->n = 0;
 	/*
-	 * A keeper outside the group cannot answer this greeting, but notes its
-	 * attempt number. When it rejoins it must use a higher one, otherwise
-	 * the sender would not greet again.
+	 * A keeper outside the group cannot answer a greeting, but notes its
+	 * attempt number. After rejoining, this keeper must use a higher
+	 * number; otherwise the sender would not greet again.
 	 */
 	if (view->phase == VIEW_OUT && message->kind == MESSAGE_GREETING &&
 	    message->attempt > view->attempt)
@@ -407,9 +418,10 @@ view_on_message(struct view *view, const struct message *message,
 
 /*
  * True if this node must leave the group and rejoin, so that the others learn
- * whether its record counts. That is needed when its disk has failed. After the
- * disk has recovered, it is needed only if the view lacks a majority, or if the
- * node is no elector and may need a stored record to become one.
+ * whether its record counts toward the majority. That is needed when its disk
+ * has failed. After the disk has recovered, it is needed only if the view lacks
+ * a majority, or if this node is no elector, because only a node whose record
+ * counts helps to form a new set of electors.
  */
 static bool
 must_regroup(const struct view *view)

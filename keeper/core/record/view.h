@@ -45,15 +45,23 @@ struct message {
 };
 
 enum view_effect {
-	VIEW_WRITE,          /* write view->writing to the disk and sync it */
-	VIEW_SEND,           /* send message to the group */
-	VIEW_BEGINS,         /* the view is active */
-	VIEW_ENDS,           /* the view is no longer active */
-	VIEW_CHANGED,        /* all members have stored an update */
-	VIEW_UPDATE_DONE,    /* this node's own update is complete */
-	VIEW_UPDATE_REFUSED, /* another update came first */
-	VIEW_UPDATE_UNKNOWN, /* interrupted; the next view shows the result */
-	/* The disk failed or recovered: rejoin the group. */
+	VIEW_WRITE,       /* write view->writing to the disk and sync it */
+	VIEW_SEND,        /* send message to the group */
+	VIEW_BEGINS,      /* the view is active */
+	VIEW_ENDS,        /* the view is no longer active */
+	VIEW_CHANGED,     /* all members have stored an update */
+	VIEW_UPDATE_DONE, /* this node's own update is complete */
+	/* This node's update was rejected: another came first. */
+	VIEW_UPDATE_REFUSED,
+	/*
+	 * This node's update was interrupted; the next view shows whether it
+	 * took effect.
+	 */
+	VIEW_UPDATE_UNKNOWN,
+	/*
+	 * This node's disk has failed or recovered: leave the process group and
+	 * join it again.
+	 */
 	VIEW_LEAVE,
 };
 
@@ -62,7 +70,8 @@ enum view_effect {
 struct view_effects {
 	unsigned n;
 	enum view_effect effects[VIEW_EFFECTS_MAX];
-	struct message message; /* for VIEW_SEND, at most one for each event */
+	/* The message for VIEW_SEND; an event sends at most one. */
+	struct message message;
 };
 
 enum view_phase {
@@ -75,25 +84,33 @@ enum view_phase {
 
 struct view {
 	uint32_t self;
-	struct stored_state stored;  /* as stored, unless the disk fails */
+	/* The state on the disk. While the disk fails, it is only in memory. */
+	struct stored_state stored;
 	struct stored_state writing; /* the pending write, if is_writing */
 	bool is_writing;
-	bool disk_fails;  /* the last write failed */
-	bool is_volatile; /* the disk had failed when this group formed */
+	bool disk_fails; /* the last write failed */
+	/*
+	 * The disk had failed when this group formed, so the record is kept
+	 * only in memory.
+	 */
+	bool is_volatile;
 	struct partition_group group;
 	struct partition_verdict verdict;
 	enum view_phase phase;
-	bool was_active;   /* the last effect was VIEW_BEGINS, not VIEW_ENDS */
-	bool has_sent;     /* this node's message of this round was sent */
-	uint64_t attempt;  /* increases with each change of the group */
-	uint64_t number;   /* of the view, from VIEW_PROMISING on */
-	uint32_t greeted;  /* bit i: group.nodes[i] has greeted */
-	uint32_t answered; /* bit i: it has answered the present round */
+	bool was_active;  /* VIEW_BEGINS was reported, and no VIEW_ENDS since */
+	bool has_sent;    /* this node's message of this round was sent */
+	uint64_t attempt; /* increases with each change of the group */
+	uint64_t number;  /* the view's number; valid from VIEW_PROMISING on */
+	uint32_t greeted; /* bit i: group.nodes[i] has greeted */
+	/* Bit i: group.nodes[i] has answered the present round. */
+	uint32_t answered;
 	struct greeting greetings[PARTITION_NODES_MAX];
-	struct record next; /* to be installed, or the pending update */
-	bool updating;      /* an update was delivered and is not complete */
-	bool is_own;        /* this node has requested the update */
-	bool requested;     /* this node's request was sent */
+	/* The record to be installed, or the pending update. */
+	struct record next;
+	bool updating; /* an update was delivered and is not complete */
+	bool is_own;   /* this node has requested the update */
+	/* This node has sent an update, and awaits its result. */
+	bool requested;
 };
 
 /* from_disk is the stored state, or NULL if this node has none yet. */
@@ -126,7 +143,7 @@ void view_retry_disk(struct view *view, struct view_effects *ret_effects);
 /*
  * Sends this node's greeting again if its record has begun to count toward the
  * majority (stored_state.counts) during the active view. Keepers of every
- * release replace the earlier greeting with the new one.
+ * GaussHA version replace the earlier greeting with the new one.
  */
 void view_announce_witness(struct view *view, struct view_effects *ret_effects);
 
@@ -147,8 +164,10 @@ const struct electors *view_electors(const struct view *view);
 /* True if the view can become active as soon as corosync has quorum. */
 bool view_has_majority(const struct view *view);
 
-/* The record for decisions. NULL without an active view, and while an update is
- * pending, because its result is unknown. */
+/*
+ * Returns the record on which decisions may be based. NULL without an active
+ * view, and while an update is pending, because the update's result is unknown.
+ */
 const struct record *view_record(const struct view *view);
 
 /* Returns a message for users that explains why view_record() is NULL. */

@@ -91,8 +91,8 @@ decide_region_renews(const struct region_facts *facts)
 
 /*
  * True if this region keeps leading although the other one leads too. That
- * requires that the other has no primary, and that either this region has one
- * or the other still waits for confirmation.
+ * requires that the other region has no primary, and that either this region
+ * has a primary or the other region still waits to learn whether it leads.
  */
 static bool
 holds_out(const struct region_facts *facts)
@@ -113,8 +113,9 @@ decide_region_next(const struct region_facts *facts)
 	if (own->stance != REGION_LEADS && other->stance != REGION_LEADS)
 		return *own;
 	/*
-	 * If the other region has a later turn than this one led in or offered,
-	 * it has taken over, and may lack this region's last commits.
+	 * If the other region's turn is later than the turn in which this
+	 * region led, or which it offered, the other region has taken over by
+	 * force, and may lack this region's last commits.
 	 */
 	if (other->turn > own->turn &&
 	    (own->stance == REGION_LEADS || has_offer(own)))
@@ -166,8 +167,8 @@ decide_region_has(const struct position *own, const struct position *wanted)
 
 /*
  * An offer cannot be withdrawn, so it is made only if the other region already
- * has all WAL. It could not fetch more later, because this region then has no
- * primary.
+ * has all WAL. The other region could not fetch more later, because this region
+ * then has no primary.
  */
 struct region
 decide_region_offer(
@@ -183,8 +184,8 @@ decide_region_offer(
 }
 
 /*
- * Skips the turn that the other region may have offered, so that it can
- * distinguish a takeover from the completion of its switch.
+ * Skips the turn that the other region may have offered to this one. So the
+ * other region can tell a takeover from the completion of its planned switch.
  */
 uint64_t
 decide_region_forced_turn(const struct region_facts *facts, uint64_t term)
@@ -229,8 +230,9 @@ decide_region_follow(const struct region_facts *facts)
 	if (facts->other.turn < facts->own.turn)
 		return "this region has led after the other one, which must follow";
 	/*
-	 * A new cluster must be able to follow an old one, so a turn that is
-	 * far ahead is refused only if it would use up half of all turns.
+	 * A new cluster must be able to follow one that has been through many
+	 * turns. So a turn that is far ahead is refused only if it is beyond
+	 * half of REGION_TURN_MAX.
 	 */
 	if (decide_region_is_far_ahead(facts) &&
 	    facts->other.turn > REGION_TURN_MAX / 2)
@@ -249,9 +251,9 @@ decide_region_offered_turn(const struct region_facts *facts)
 }
 
 /*
- * Consecutive turns alone do not prove a switch, because two takeovers that did
- * not know of each other may begin them. So the turn must have been offered: a
- * takeover never begins such a turn.
+ * Consecutive turn numbers alone do not prove a planned switch, because two
+ * regions that take over without contact may choose them too. So the present
+ * turn must have been offered: a takeover never begins an offered turn.
  */
 bool
 decide_region_has_inherited(

@@ -18,22 +18,31 @@ struct region_facts {
 	unsigned side; /* this region leads in even (0) or odd (1) turns */
 	struct region own;
 	/*
-	 * This region knows that the other has not replaced it. That is lost
-	 * after a boot, or after REGION_AWAY_MS without a majority or a server.
+	 * This region knows that the other region has not taken over. It loses
+	 * that knowledge at a boot, or after REGION_AWAY_MS without a majority
+	 * or a server.
 	 */
 	bool is_confirmed;
 	bool has_primary;
-	bool
-	    is_stalled; /* without a primary for longer than a failover takes */
-	/* A recent notice has supplied the fields below. */
+	/*
+	 * This region has had no primary for longer than a failover takes.
+	 */
+	bool is_stalled;
+	/*
+	 * A recent notice from the other region has supplied the fields below.
+	 */
 	bool is_reporting;
-	bool is_since_return; /* that notice is newer than our last absence */
+	/*
+	 * That notice was posted after this region last regained its majority
+	 * or server.
+	 */
+	bool is_since_return;
 	struct region other;
 	bool other_is_taking_over, other_is_paused;
-	bool other_is_unconfirmed; /* release 0.5.0 does not report it */
+	bool other_is_unconfirmed; /* GaussHA 0.5.0 never reports this */
 	/*
-	 * The other region has three nodes or more, and none but its leader
-	 * streams.
+	 * The other region has three nodes or more, and only its leader
+	 * receives WAL.
 	 */
 	bool other_lacks_standby;
 	/*
@@ -45,17 +54,24 @@ struct region_facts {
 };
 
 enum region_gate {
-	REGION_GATE_OPEN,        /* promotions follow the cluster's own rules */
-	REGION_GATE_UNCONFIRMED, /* it may have been replaced while it was away
-				  */
-	REGION_GATE_CLOSED,      /* only a forced takeover may promote */
-	/* Only a node with the offered WAL is promoted. */
+	REGION_GATE_OPEN, /* promotions follow the cluster's own rules */
+	/*
+	 * No promotion: the other region may have taken over while this one was
+	 * away.
+	 */
+	REGION_GATE_UNCONFIRMED,
+	REGION_GATE_CLOSED, /* only a forced takeover may promote */
+	/*
+	 * The other region has offered the lead. Only a node that has the WAL
+	 * up to the offered position is promoted.
+	 */
 	REGION_GATE_OFFERED,
 };
 
 /*
- * The largest believable lead of the other region's turn. A takeover adds at
- * most four turns, so an absent region never misses this many.
+ * The other region's turn number is believed only if it is at most this far
+ * ahead of ours. A takeover adds at most four, so a region never misses this
+ * many turns while it is absent.
  */
 #define REGION_TURNS_AHEAD 100
 
@@ -71,8 +87,9 @@ enum region_gate decide_region_gate(const struct region_facts *facts);
 bool decide_region_confirms(const struct region_facts *facts);
 
 /*
- * True if this region must give up its confirmation: it has long had no
- * primary, and the other region leads too and may have later commits.
+ * True if this region must no longer assume that it leads (is_confirmed): it
+ * has had no primary for long, and the other region leads too and may have
+ * later commits.
  */
 bool decide_region_doubts(const struct region_facts *facts);
 
@@ -81,9 +98,10 @@ bool decide_region_doubts(const struct region_facts *facts);
 bool decide_region_is_contested(const struct region_facts *facts);
 
 /*
- * True if this region's primary needs a new grant in a later turn, because the
- * other region has a higher turn but no primary, and waits for confirmation.
- * The other region then sees that it was replaced, and can follow.
+ * True if this region's primary needs a new grant in a later turn. That is so
+ * if the other region has a higher turn but no primary, and waits to learn
+ * whether it still leads. The later turn shows the other region that it was
+ * replaced, so that it can follow.
  */
 bool decide_region_renews(const struct region_facts *facts);
 
@@ -102,9 +120,9 @@ const char *decide_region_takeover(const struct region_facts *facts);
 const char *decide_region_follow(const struct region_facts *facts);
 
 /*
- * Returns the state that offers the next turn to the other region. end is a WAL
- * position that covers all acknowledged commits. If no offer is allowed, the
- * returned stance is REGION_LEADS.
+ * Returns the new state of this region, in which it offers the next turn to the
+ * other region. `end` is a WAL position that covers all acknowledged commits.
+ * If no offer is allowed, the returned stance is REGION_LEADS.
  */
 struct region decide_region_offer(
     const struct region_facts *facts, const struct position *end);
@@ -116,8 +134,11 @@ struct region decide_region_offer(
 uint64_t decide_region_forced_turn(
     const struct region_facts *facts, uint64_t term);
 
-/* True if position own has reached position wanted in the same turn. A later
- * turn voids the offer to hand over the lead. */
+/*
+ * True if position `own` has reached position `wanted`, and both terms belong
+ * to the same turn. WAL of a later turn does not count, because a later turn
+ * voids an offer to hand over the lead.
+ */
 bool decide_region_has(
     const struct position *own, const struct position *wanted);
 
@@ -127,18 +148,18 @@ bool decide_region_has(
 uint64_t decide_region_offered_turn(const struct region_facts *facts);
 
 /*
- * True if the present turn continues the WAL of this term: the term is in that
- * turn, or its turn was handed over by a switch. Otherwise a node with such WAL
- * may have rows that the primary lacks. offered_turn is the last turn that a
- * switch began, or 0.
+ * True if the primary of the present turn is known to have continued the WAL of
+ * `term`: the term belongs to that turn, or to the turn that a planned switch
+ * has ended. Otherwise a node with WAL of that term may have rows that the
+ * primary lacks. offered_turn is the last turn that began with a switch, or 0.
  */
 bool decide_region_has_inherited(
     uint64_t term, uint64_t present_turn, uint64_t offered_turn);
 
 /*
- * True if the term is in this region's present turn, or in the previous one if
- * the region now follows. Otherwise a node's own commits of that term may have
- * been made while the regions were separated.
+ * True if `term` belongs to this region's present turn, or to the previous turn
+ * if the region now follows. Otherwise a node may have made its commits of that
+ * term while the regions were separated.
  */
 bool decide_region_has_led(const struct region *own, uint64_t term);
 
@@ -149,8 +170,10 @@ struct region_node {
 	struct position position;
 };
 
-/* Chooses the node that streams from the other region, among nodes whose
- * servers run. On a tie the node with the id present wins. Returns 0 if n is 0.
+/*
+ * Chooses the leader, the node that streams from the other region, among n
+ * nodes whose servers run. On a tie, the node `present` stays the leader.
+ * Returns 0 if n is 0.
  */
 uint32_t decide_region_leader(
     const struct region_node nodes[], unsigned n, uint32_t present);
@@ -162,14 +185,15 @@ struct region_data {
 };
 
 struct region_reserve {
-	bool is_last; /* no other node is known to have data */
+	bool is_last; /* no node but the leader is known to have data */
 	/* A node without data that should become the leader instead, or 0. */
 	uint32_t substitute;
 };
 
 /*
- * Decides whether the leader's rebuild would overwrite the last data of its
- * region. nodes lists the nodes that are online.
+ * Decides whether a rebuild of the leader, the node that streams from the other
+ * region, would overwrite the last copy of the data in this region. `nodes`
+ * lists the nodes that are online.
  */
 struct region_reserve decide_region_reserve(
     const struct region_data nodes[], unsigned n, uint32_t leader);

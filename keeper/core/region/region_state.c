@@ -6,8 +6,9 @@
 #include "keeper/database.h"
 
 /*
- * A notice counts as recent for this long. Notices are read twice a second, but
- * trying a node that is off delays that.
+ * A notice of the other region counts as recent for this long. Notices are read
+ * twice a second, but an attempt to read from a node that is off delays the
+ * next read.
  */
 #define REPORTING_MS 4000
 
@@ -153,9 +154,9 @@ region_state_role(const struct database *database)
 	if (own.stance == REGION_LEADS || own.leader == database->self)
 		return ROLE_STANDBY;
 	/*
-	 * A cascaded standby needs up to 5 s to become an ordinary one that
-	 * streams. In a planned switch it starts early, while the other region
-	 * still serves.
+	 * A cascaded standby needs up to 5 s to become an ordinary standby that
+	 * streams. In a planned switch it therefore begins that change early,
+	 * while the other region still serves.
 	 */
 	if (own.stance == REGION_FOLLOWS && own.offer_lsn.bytes == 0 &&
 	    region_state_is_busy(database))

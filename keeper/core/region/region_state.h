@@ -14,7 +14,10 @@
 
 struct database;
 
-/* The maximum age of a notice at the time it is read (region_state.read_at). */
+/*
+ * A notice of the other region was posted at most this long before this keeper
+ * read it (region_state.read_at).
+ */
 #define REGION_NOTICE_MS 4000
 
 /*
@@ -27,17 +30,23 @@ struct database;
 enum report_region {
 	REPORT_REGION_KNOWN = 1,
 	REPORT_REGION_CONFIRMED =
-	    2,                     /* its keeper knows that the region leads */
-	REPORT_REGION_CASCADE = 4, /* cascaded only while the region follows */
-	REPORT_REGION_GIVES_WAY = 8, /* has removed its score for a switch */
+	    2, /* the node's keeper knows that its region still leads */
+	/* The standby is cascaded only while its region follows. */
+	REPORT_REGION_CASCADE = 4,
+	/* The node has removed its promotion score for a switch of regions. */
+	REPORT_REGION_GIVES_WAY = 8,
 	/* The bits below exist since release 0.6.0. */
-	REPORT_REGION_VERIFIES = 16, /* it has verified a signed notice */
-	REPORT_REGION_REQUIRES = 32, /* it requires signed notices */
+	/* The keeper has verified a signed notice. */
+	REPORT_REGION_VERIFIES = 16,
+	REPORT_REGION_REQUIRES = 32, /* the keeper requires signed notices */
 };
 
 bool region_state_is_on(const struct database *database);
 
-/* Returns the state in the last record, also without an active view. */
+/*
+ * Returns this region's state from the stored record, also without an active
+ * view.
+ */
 struct region region_state_own(const struct database *database);
 bool region_state_leads(const struct database *database);
 
@@ -46,7 +55,10 @@ bool region_state_leads(const struct database *database);
 bool region_state_has_primary_or_follows(
     const struct database *database, struct moment now);
 
-/* True from `gaussha region switch` until this region has made its offer. */
+/*
+ * True from `gaussha region switch` until this region has offered the lead to
+ * the other one.
+ */
 bool region_state_is_leaving(
     const struct database *database, struct moment now);
 
@@ -56,7 +68,10 @@ bool region_state_is_busy(const struct database *database);
 struct region_facts region_state_facts(
     const struct database *database, struct moment now);
 
-/* True if the present turn is known to have continued the WAL of this term. */
+/*
+ * True if the primary of the present turn is known to have continued the WAL of
+ * `term`: see decide_region_has_inherited().
+ */
 bool region_state_has_inherited(const struct database *database, uint64_t term);
 
 /*
@@ -65,8 +80,11 @@ bool region_state_has_inherited(const struct database *database, uint64_t term);
  */
 bool region_state_has_rival(const struct database *database, struct moment now);
 
-/* Returns the primary, or the leader of a region that does not lead. NULL
- * unless its server answers. */
+/*
+ * Returns the report of this region's primary or, if the region follows, of the
+ * node that streams from the other region. NULL unless that node's server
+ * answers.
+ */
 const struct report *region_state_head(
     const struct database *database, struct moment now);
 

@@ -60,8 +60,8 @@ region_upstream_connect(struct database *database, struct moment now)
 }
 
 /*
- * This is tried once in each run of the server. If it fails, the agent restarts
- * the server.
+ * The keeper tries this once in each run of the server. If the standby stays
+ * cascaded, the agent restarts the server.
  */
 void
 region_upstream_lift(struct database *database, struct moment now)

@@ -19,8 +19,9 @@
 struct database;
 
 /*
- * In which run of the server (observer.seen.run) the keeper last asked it to
- * stop being cascaded (lifted_run), and to follow one host (pinned_run).
+ * Each number identifies a run of the server (observer.seen.run): the one in
+ * which the keeper last told the standby to stop being cascaded (lifted_run),
+ * and to follow one host (pinned_run).
  */
 struct region_upstream {
 	int64_t lifted_run, pinned_run;
@@ -28,9 +29,9 @@ struct region_upstream {
 };
 
 /*
- * Points a standby at its upstream in a region that does not lead. Call it only
- * if no promotion relies on the standby's refusal. Returns true if it has sent
- * a request to the server.
+ * In a region that does not lead, tells this node's standby which server to
+ * stream from. Call it only if no promotion relies on the standby's refusal.
+ * Returns true if a request was sent to the server.
  */
 bool region_upstream_connect(struct database *database, struct moment now);
 

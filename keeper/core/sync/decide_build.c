@@ -5,7 +5,10 @@
 
 #include "lib/why.h"
 
-/* If the incarnation is unknown, any data of the same node may match. */
+/*
+ * True if `data` may be the data that a rule names. If its incarnation is
+ * unknown, the same node is enough.
+ */
 static bool
 may_be_same_data(const struct member *named, const struct member *data)
 {
@@ -30,11 +33,13 @@ counts_on(const struct rule *rule, const struct member *data)
 
 /*
  * True if the source of the rebuild is the recorded primary and owns this rule.
- * The source has every commit of the rule, so the rebuild loses none. Rules of
- * earlier primaries still need the standby's old data as evidence.
+ * The source has every commit of the rule, so the rebuild loses none. That does
+ * not hold for rules of earlier primaries: a failover would still need the
+ * standby's old data to satisfy them.
  *
  * Waiting until no rule names the standby would not work: if it is the only
- * standby left, the primary could never finish a change of its rule.
+ * standby left, the primary cannot change its rule until that standby streams
+ * again.
  */
 static bool
 is_from_its_owner(const struct build_facts *facts, const struct rule *rule)

@@ -26,7 +26,8 @@ struct build_facts {
 	const struct record *record; /* view_record(): may be NULL */
 	const char *why_no_record;   /* needed only if record is NULL */
 	struct member data;          /* the data to be overwritten */
-	struct member source;        /* the primary; node 0: none is online */
+	/* The primary to copy from; node 0: none is online. */
+	struct member source;
 	enum refusal_verdict refusal;
 };
 

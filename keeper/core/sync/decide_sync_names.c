@@ -32,7 +32,6 @@ is_earlier(const struct record *record, unsigned i)
 	       rule_same_data(&record->rules[i].owner, &last->owner);
 }
 
-/* Sessions that commit under an empty rule do not wait for any standby. */
 bool
 decide_sync_names_had_empty_rule(const struct record *record)
 {
@@ -52,6 +51,12 @@ is_asked(const struct record *record, uint32_t node)
 	return false;
 }
 
+/*
+ * A standby that has flushed up to facts->reload proves that its walsender has
+ * applied the reload, because that WAL record was written later. Old statements
+ * matter only after an empty rule, because only then do they commit without
+ * waiting for a walsender. decide_sync_names.h has the details.
+ */
 bool
 decide_sync_names_in_force(
     const struct record *record, const struct force_facts *facts)
@@ -76,7 +81,8 @@ decide_sync_names_in_force(
 
 /*
  * A walsender that does not stream yet may be shown as asynchronous although
- * the setting lists its standby, so it is not taken for stale.
+ * synchronous_standby_names lists its standby. That does not count as an
+ * outdated setting.
  */
 uint32_t
 decide_sync_names_stale_sender(
@@ -126,8 +132,9 @@ decide_sync_names_probe_factor(unsigned nfailed)
 }
 
 /*
- * Compares the incarnation too. openGauss knows a standby only by name, but a
- * standby that was rebuilt is no longer the member that the rule names.
+ * True if this member of a rule has flushed the WAL up to lsn. The incarnation
+ * must match too: openGauss knows a standby only by name, but a standby that
+ * was rebuilt is no longer the member that the rule names.
  */
 static bool
 has_flushed(const struct member *member, struct lsn lsn,

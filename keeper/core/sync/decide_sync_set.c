@@ -70,9 +70,10 @@ count_needed(const struct sync_facts *facts, const struct sync_target *target)
 }
 
 /*
- * True if the target has enough other standbys whose replay would end much
- * sooner. The delay of a standby outside the rule is multiplied by 1.5, so that
- * a standby near the limit does not keep leaving and rejoining.
+ * True if the target's zone has enough other standbys whose replay would end
+ * much sooner than this standby's. The replay time of a standby outside the
+ * rule is multiplied by 1.5, so that a standby near the limit does not keep
+ * leaving and rejoining the rule.
  */
 static bool
 is_outpaced(const struct sync_facts *facts, const struct sync_target *target,
@@ -91,7 +92,9 @@ is_outpaced(const struct sync_facts *facts, const struct sync_target *target,
 	return nquicker > 0 && nquicker >= count_needed(facts, target);
 }
 
-/* Members of the present rule come first, to avoid unnecessary changes. */
+/*
+ * Members of the present rule are chosen first, to avoid unnecessary changes.
+ */
 static bool
 stays_member(const struct sync_facts *facts, const struct sync_standby *standby)
 {
@@ -118,7 +121,10 @@ is_needed_though_defective(
 	       (standby->is_near || is_present(facts, standby));
 }
 
-/* A delayed standby is used only if writes would stop otherwise. */
+/*
+ * A standby with recovery_min_apply_delay is used only if writes would stop
+ * otherwise.
+ */
 static bool
 is_needed_though_late(
     const struct sync_facts *facts, const struct sync_standby *standby)
@@ -127,8 +133,11 @@ is_needed_though_late(
 	       (standby->is_near || is_present(facts, standby));
 }
 
-/* A new primary has no streaming standbys yet. Its rule names standbys that are
- * offline, too, because it needs the minimum number to acknowledge commits. */
+/*
+ * True if this standby may be named in the first rule of a new primary although
+ * it does not stream, or is even offline. A new primary has no streaming
+ * standbys yet, but its rule must have the configured minimum of members.
+ */
 static bool
 is_waited_for(
     const struct sync_facts *facts, const struct sync_standby *standby)
@@ -138,8 +147,8 @@ is_waited_for(
 }
 
 /*
- * Like is_waited_for(), but without standbys that are being rebuilt. They
- * return with a new incarnation, which the rule would not name.
+ * Like is_waited_for(), but without standbys that are being rebuilt. Those
+ * return with a new incarnation of their data, which the rule would not name.
  */
 static bool
 will_come_back(
@@ -204,8 +213,11 @@ removal_text(const struct sync_standby *standby)
 				  : "is not needed any more";
 }
 
-/* Names the first standby added or removed. If there is none, only the numbers
- * have changed. */
+/*
+ * Sets why to a sentence about the first standby that is added or removed. If
+ * there is none, only the number of acknowledgements or the grouping has
+ * changed.
+ */
 static void
 explain_change(const struct sync_facts *facts, const struct rule *rule,
     const char *(*name)(uint32_t node), struct why *why)
@@ -243,8 +255,10 @@ removes_members(const struct sync_facts *facts, const struct rule *rule)
 	return false;
 }
 
-/* One group for each target. A group is left out if it needs no member and has
- * none. */
+/*
+ * Adds one group to the rule for each target, except for a group that would
+ * require no acknowledgement. Returns false if a target has too few standbys.
+ */
 static bool
 choose_groups(const struct sync_facts *facts, struct rule *rule)
 {

@@ -15,7 +15,9 @@ struct sync_target {
 	unsigned zone;   /* only standbys of this zone; 0: any */
 	unsigned wanted; /* number of synchronous standbys to choose */
 	unsigned acks;   /* how many of them must acknowledge */
-	/* Minimum number; with fewer, writes stop. 0: the zone may be empty. */
+	/*
+	 * With fewer synchronous standbys, writes stop. 0: the zone needs none.
+	 */
 	unsigned least;
 };
 
@@ -28,14 +30,18 @@ struct sync_standby {
 	bool is_near;  /* its lag is small */
 	bool excluded; /* cascaded, or listed in never_sync */
 	/*
-	 * Its replay is delayed by configuration, which would delay a failover.
+	 * The standby has recovery_min_apply_delay set, so a failover would
+	 * have to wait for its replay.
 	 */
 	bool delayed;
-	/* Time that its replay needs, if late; otherwise 0. */
+	/*
+	 * The estimated time to replay the received WAL if replay is far behind
+	 * ("late"); otherwise 0.
+	 */
 	int64_t replay_ms;
 	/*
-	 * It could not serve as primary, so it should not be the only standby
-	 * that has the last commit.
+	 * The node could not serve as primary, so it should not be the only
+	 * standby that has the last commit.
 	 */
 	bool defective;
 	bool building; /* being rebuilt, or waiting for that */
@@ -43,23 +49,29 @@ struct sync_standby {
 
 struct sync_facts {
 	struct member primary;
-	const struct rule *present; /* NULL: none yet */
+	/* The primary's present rule; NULL: none yet. */
+	const struct rule *present;
 	/*
-	 * Members may be removed from the rule, because any later primary will
-	 * know that. This is not certain if this node continues alone with the
-	 * vote of a quorum device, which may later vote for the other node.
+	 * Standbys may be removed from the rule, because every later view will
+	 * have the changed record. That is not certain if this node is alone
+	 * with the vote of a quorum device other than GaussHA's own
+	 * (verdict.is_gateway): such a device may later vote for the other
+	 * node, whose old record would let it be promoted.
 	 */
 	bool may_drop;
 	unsigned ntargets;
 	struct sync_target targets[RULE_GROUPS_MAX];
-	unsigned least; /* over all zones; with fewer, writes stop */
+	/*
+	 * With fewer synchronous standbys in all zones together, writes stop.
+	 */
+	unsigned least;
 	unsigned nstandbys;
 	struct sync_standby standbys[RULE_MEMBERS_MAX];
 };
 
 /*
- * Returns true with the new rule if it differs from the present one. why names
- * the first standby affected.
+ * Returns true with the new rule if it differs from the present one. `why` then
+ * names the first standby that is added or removed.
  *
  * A standby stays in the rule while it streams, but is added only when its lag
  * is also small. So a lag near the limit does not change the rule all the time.

@@ -43,8 +43,10 @@ decide_barrier_needs_repair(const struct barrier_repair_facts *facts)
 	       facts->has_broken_standby && facts->nusable < facts->nneeded;
 }
 
-/* True if the grant is confirmed and synchronous_standby_names matches the
- * record. */
+/*
+ * True if this node's promotion is confirmed, and its grant is still the newest
+ * in the record.
+ */
 static bool
 is_named(const struct database *database)
 {

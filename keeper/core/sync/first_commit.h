@@ -22,11 +22,14 @@ struct database;
  * Meanwhile Pacemaker starts nothing, not even that standby on a node that has
  * just booted. After a failed action it starts the standby and promotes again.
  *
- * A node's database may be stopped on purpose, so the promotion fails at most
- * once for each node.
+ * A standby may have been stopped on purpose, so the promotion fails at most
+ * once for the sake of each stopped standby.
  */
 
-/* The wait before giving way, so that Pacemaker on a booted node can join. */
+/*
+ * How long a promotion waits for a stopped standby before it fails on purpose.
+ * In this time, Pacemaker on a node that has just booted can join the cluster.
+ */
 #define GIVE_WAY_MS 8000
 
 struct give_way_facts {
@@ -34,13 +37,17 @@ struct give_way_facts {
 	/* A standby is being rebuilt, and needs this primary for that. */
 	bool is_rebuilt;
 	unsigned nidle;
-	uint32_t idle[PARTITION_NODES_MAX]; /* online, but no server runs */
+	/* The nodes that are online, but run no server. */
+	uint32_t idle[PARTITION_NODES_MAX];
 };
 
 /* The state of decide_give_way(). Zero it when the primary accepts commits. */
 struct give_way {
 	uint64_t term;
-	/* Since when an idle node is waited for; or unset. */
+	/*
+	 * Since when the promotion has waited for a node on which no server
+	 * runs; or unset.
+	 */
 	struct moment since;
 	unsigned ntried;
 	uint32_t tried[PARTITION_NODES_MAX];
@@ -58,20 +65,25 @@ uint32_t decide_give_way(struct give_way *state,
  * Should a restarted primary admit clients although no standby has all its WAL
  * yet, that is, before the barrier of rule_change.h is passed?
  *
- * It must if its standby needs a repair. A repair needs a running primary for
- * longer than a promote action lasts, and may need Pacemaker to act. Clients
- * then see commits that no standby has, so the record first gets an empty rule:
- * no other node can be promoted until a standby has them.
+ * It must if its standby has to be rebuilt or restarted. Such a repair needs a
+ * running primary for longer than a promote action lasts, and may need an
+ * action of Pacemaker. Clients then see commits that no standby has, so the
+ * record first gets an empty rule: no other node can be promoted until a
+ * standby has them.
  */
 
-/* The wait before that, in which other streaming standbys can join the rule. */
+/*
+ * How long a restarted primary waits before it admits clients without a standby
+ * that has all its WAL. In this time other streaming standbys can join the
+ * rule.
+ */
 #define BARRIER_REPAIR_MS 3000
 
 struct barrier_repair_facts {
 	int64_t short_ms; /* how long too few standbys have streamed */
 	/* A node must be rebuilt, or its server has failed. */
 	bool has_broken_standby;
-	unsigned nusable; /* other members of the rule whose server runs */
+	unsigned nusable; /* members of the rule that run and need no repair */
 	unsigned nneeded;
 };
 

@@ -19,8 +19,10 @@
 #include "lib/shell_words.h"
 #include "lib/why.h"
 
-/* Node ids for names that match no known database, and for a second server with
- * a known name. */
+/*
+ * Made-up node ids for members of a rule: UNKNOWN for a name that matches no
+ * known database, IMPOSTOR for a second server that uses a known name.
+ */
 #define UNKNOWN  (RULE_STRANGERS + 0)
 #define IMPOSTOR (RULE_STRANGERS + SYNC_GROUPS_MAX * SYNC_MEMBERS_MAX)
 
@@ -84,8 +86,9 @@ explain_impostor(
 
 /*
  * Adds to the group each server that may acknowledge under this name. An
- * unknown or duplicate one becomes a member that never answers. The primary may
- * list its own name, but never acknowledges for itself.
+ * unknown or second server gets a made-up node id, so it never counts for a
+ * promotion. The primary may list its own name, but never acknowledges for
+ * itself.
  */
 static bool
 add_members_named(const struct lite_facts *facts, const char *name,
@@ -307,8 +310,11 @@ decide_rearm(const struct rearm_facts *facts, struct why *ret_why)
 }
 
 #define AGAIN_MS 500
-/* After this time all walsenders and sessions use a setting that was changed
- * outside of the keeper. They read it when they wake up, at least every 5 s. */
+/*
+ * This long after an administrator has changed synchronous_standby_names, all
+ * walsenders and sessions use the new value. They read it when they wake up, at
+ * least every 5 s.
+ */
 #define SETTLED_MS 15000
 
 #define STANDBY_ADDRESS_MAX INET6_ADDRSTRLEN
@@ -413,8 +419,10 @@ lite_unsettle(struct database *database)
 	database->syncrep.lite = (struct lite){ 0 };
 }
 
-/* Measures for how long the present setting has been unchanged, starting with
- * its first observation. */
+/*
+ * Measures how long synchronous_standby_names and the settings that bypass it
+ * have been unchanged, from when the keeper first saw these values.
+ */
 static void
 watch_names(struct database *database, bool is_asked, struct moment now)
 {
@@ -454,8 +462,10 @@ unsettled_s(const struct database *database, struct moment now)
 
 	if (left > 0)
 		return (unsigned)((left + 999) / 1000);
-	/* Only the second observation counts, because the first may have been
-	 * in progress already. */
+	/*
+	 * Wait for two observations of the server after settled_at, because the
+	 * first may have begun before that time.
+	 */
 	return lite->settled_at == 0 ||
 	       database->observer.nseen - lite->nobservations < 2;
 }
@@ -549,8 +559,9 @@ drop_old_rules(struct database *database, struct moment now)
 }
 
 /*
- * True if the older rules may be removed after the barrier. They stay if the
- * last rule is empty, because it names no standby that could reach the barrier.
+ * True if the older rules may be removed once the standbys have all earlier WAL
+ * (the barrier). The older rules stay if the last rule is empty, because it
+ * names no standby that could reach the barrier.
  */
 static bool
 may_drop(const struct database *database, const struct rule *rule,

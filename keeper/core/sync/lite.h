@@ -27,12 +27,12 @@ struct why;
  *
  * In lite mode the keeper does not change synchronous_standby_names, so the
  * record follows the setting. If the setting does not guarantee that any
- * standby has a commit, the rule is empty, and no standby can be promoted by
- * it.
+ * standby has a commit, the rule is empty, and no standby can take over after a
+ * failure.
  *
  * The server accepts acknowledgements from any standby with a listed name. If
  * another server may be using the name of a known standby, the rule gets an
- * additional member that never answers.
+ * additional member without a keeper, which never counts for a promotion.
  */
 
 #define LITE_SENDERS_MAX 16
@@ -62,9 +62,9 @@ struct lite_facts {
 };
 
 /*
- * Always returns a valid rule. A name that no keeper knows becomes a member
- * that never answers. ret_why explains an empty rule or a duplicate name;
- * otherwise it is "".
+ * Always returns a valid rule. A standby name that no keeper knows becomes a
+ * member without a keeper, which never counts for a promotion. ret_why explains
+ * an empty rule or a duplicate name; otherwise it is "".
  */
 struct rule decide_lite_rule(
     const struct lite_facts *facts, struct why *ret_why);
@@ -87,14 +87,19 @@ struct rearm_standby {
 struct rearm_facts {
 	const struct record *record; /* of the active view */
 	const char *primary;         /* name of its node */
-	const char *datadir, *names; /* synchronous_standby_names */
+	const char *datadir, *names; /* names: synchronous_standby_names */
 	const struct rule *meaning;  /* the rule that the names stand for */
-	/* Why it is empty or has a duplicate name; or "". */
+	/*
+	 * Why the rule `meaning` is empty, or which standby name is used twice;
+	 * or "".
+	 */
 	const char *weakness;
 	/* Seconds until all sessions certainly use the present setting. */
 	unsigned unsettled_s;
-	/* A running statement is older than the setting and may commit without
-	 * a standby. */
+	/*
+	 * A statement that began before synchronous_standby_names changed is
+	 * still running, and may commit without a standby.
+	 */
 	bool is_statement_old;
 	unsigned nstandbys;
 	struct rearm_standby standbys[RULE_MEMBERS_MAX];
@@ -120,15 +125,21 @@ bool lite_holds(const struct database *database);
 bool lite_spends(const struct database *database, const struct record *record,
     bool is_wanted);
 
-/* Returns the rule that this node's server follows, or would follow as a
- * primary. ret_why is "", or the reason for an empty rule. */
+/*
+ * Returns the rule that corresponds to synchronous_standby_names of this node's
+ * server, also if that server is a standby. ret_why is "", or the reason for an
+ * empty rule.
+ */
 struct rule lite_rule(const struct database *database, struct why *ret_why);
 
 /* On the recorded primary: updates the record if synchronous_standby_names has
  * changed. */
 void lite_tick(struct database *database, struct moment now);
 
-/* Restarts the wait until all sessions use the present setting. */
+/*
+ * Restarts the timer after which all sessions are assumed to use the present
+ * synchronous_standby_names.
+ */
 void lite_unsettle(struct database *database);
 
 /*
@@ -138,7 +149,8 @@ void lite_complaint(const struct database *database, struct why *ret_why);
 
 /*
  * Allows the next failover, or returns false with the reason. The update of the
- * record is only requested, so the caller repeats this until the record has it.
+ * record is only requested, so the caller repeats the call until record.spent
+ * is false.
  */
 bool lite_rearm(
     struct database *database, struct moment now, struct why *ret_why);

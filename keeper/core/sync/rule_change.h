@@ -26,19 +26,21 @@ enum rule_change_step {
 	RULE_CHANGE_RECORDING_BOTH,
 	RULE_CHANGE_NAMING,
 	RULE_CHANGE_ENFORCING,
-	RULE_CHANGE_WAITING, /* for standbys to reach the barrier */
+	RULE_CHANGE_WAITING, /* waiting for the standbys to reach the barrier */
 	RULE_CHANGE_RECORDING_NEW,
 };
 
 enum rule_change_event {
 	RULE_CHANGE_WANTED, /* another rule should be in force */
-	/* The record has several rules, or the server's setting does not match
-	 * the last one. */
+	/*
+	 * The record has several rules, or synchronous_standby_names does not
+	 * match the last rule.
+	 */
 	RULE_CHANGE_FOUND,
 	RULE_CHANGE_RECORDED, /* every member has stored the update */
 	RULE_CHANGE_REFUSED,  /* the record changed before the update */
 	RULE_CHANGE_NAMED,    /* ALTER SYSTEM and reload returned */
-	RULE_CHANGE_IN_FORCE, /* decide_sync_names_in_force() */
+	RULE_CHANGE_IN_FORCE, /* decide_sync_names_in_force() is true */
 	RULE_CHANGE_UNPROVEN, /* the test commit must be repeated */
 	RULE_CHANGE_PASSED,   /* the standbys have reached the barrier */
 	/*
@@ -68,7 +70,7 @@ struct rule_change_row {
 	enum rule_change_event on;
 	enum rule_change_step to;
 	enum rule_change_effect effect;
-	const char *why; /* the reason for the log */
+	const char *why; /* the explanation that is logged */
 };
 
 /* Returns NULL if the event has no effect in that step. */

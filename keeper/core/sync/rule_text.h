@@ -15,9 +15,9 @@ struct rule;
 struct why;
 
 /*
- * The names are the application_names that the standbys have reported. Returns
- * false with the reason if one is unknown or used twice, or if the text is too
- * long. An empty rule gives "".
+ * Writes the rule to ret_names, with the application_names that the standbys
+ * have reported. Returns false with the reason if a name is unknown or used
+ * twice, or if the text is too long. An empty rule gives "".
  */
 bool rule_text(const struct rule *rule, const struct peers *peers,
     char ret_names[DB_WORKER_NAMES_MAX], struct why *why);
@@ -25,11 +25,11 @@ bool rule_text(const struct rule *rule, const struct peers *peers,
 #define RULE_TEXT_PLACEHOLDER "gaussha_unknown_"
 
 /*
- * Like rule_text(), for a server whose synchronous_standby_names is now
- * setting. If that is still the name that matches no standby, or has
- * placeholders, each unknown name becomes a placeholder, so that a promotion
- * does not wait for a node that is off. No standby has such a name, so the text
- * is stricter than the rule.
+ * Like rule_text(), for a server whose synchronous_standby_names now has the
+ * value `setting`. If that value matches no standby (a new primary) or has
+ * placeholders, a standby whose name is unknown is written as a placeholder, so
+ * that a promotion does not wait for a node that is off. No standby has a
+ * placeholder's name, so the text is stricter than the rule.
  */
 bool rule_text_instead_of(const char *setting, const struct rule *rule,
     const struct peers *peers, char ret_names[DB_WORKER_NAMES_MAX],

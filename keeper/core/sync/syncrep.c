@@ -21,15 +21,15 @@
 #include "lib/why.h"
 
 /*
- * How long commits wait for another standby before a deadlocked rebuild is
- * allowed. A standby that only lost its stream is back by then. A booting node
- * is not, but waiting for it would block commits for a minute, and the rebuild
- * is needed anyway.
+ * How long commits wait for another standby to return, before the primary gives
+ * up the old rules that forbid a rebuild. A standby that only lost its stream
+ * is back by then. A booting node is not, but waiting for it would block
+ * commits for a minute, and the rebuild is needed anyway.
  */
 #define SHORT_MS 10000
 /*
- * The same wait if no other standby can return soon. A longer one would only
- * extend the outage.
+ * Replaces SHORT_MS if no other standby can return soon. A longer wait would
+ * only extend the outage.
  */
 #define ALONE_MS 2000
 
@@ -75,8 +75,10 @@ decide_rebuild_deadlock(const struct rebuild_deadlock_facts *facts,
  */
 
 #define REPAIR_MS 5000
-/* Some settings need a restart of the server, so frequent attempts would not
- * help. */
+/*
+ * The pause between two such corrections. Some settings take effect only at a
+ * restart of the server, so frequent attempts would not help.
+ */
 #define REPAIR_AGAIN_MS 10000
 
 static bool
@@ -86,8 +88,9 @@ sync_settings_repair_is_open(const struct database *database)
 }
 
 /*
- * Starts correcting those settings, at most every REPAIR_AGAIN_MS. The next
- * observation of the server shows the result.
+ * Starts to correct the settings that let the server acknowledge commits
+ * without a standby, at most every REPAIR_AGAIN_MS. The next observation of the
+ * server shows the result.
  */
 static void
 sync_settings_repair_close(struct database *database, struct moment now)
@@ -130,10 +133,16 @@ syncrep_first_rule(struct database *database, struct moment now,
 }
 
 #define NAME_MS  5000
-#define AGAIN_MS 500 /* between attempts */
-/* Clients wait while the test commit runs, so it is not repeated often. */
+#define AGAIN_MS 500 /* between requests to change a setting or the record */
+/*
+ * The pause before a failed test commit is repeated. It is long, because all
+ * commits of clients wait during the test.
+ */
 #define PROBE_AGAIN_MS 10000
-/* An old statement that delays a change for this long is reported. */
+/*
+ * The status reports a client's statement that has delayed a change of the rule
+ * for this long.
+ */
 #define DELAY_MS 5000
 
 #define RELOAD_AGAIN_MS 60000
@@ -206,7 +215,10 @@ record_both(struct database *database, struct moment now)
 	syncrep_request_update(database, &next);
 }
 
-/* Requests an update that applies this change to the record. */
+/*
+ * Requests an update of the record, whose new content results from calling
+ * change() on a copy.
+ */
 static void
 record_changed(struct database *database, void (*change)(struct record *record),
     struct moment now)
@@ -224,9 +236,9 @@ record_changed(struct database *database, void (*change)(struct record *record),
 }
 
 /*
- * True if the record has an empty rule of this primary. A setting that lets it
- * acknowledge commits alone may be corrected only then, because the record must
- * cover those commits.
+ * True if the record has an empty rule of this primary. A setting that lets the
+ * primary acknowledge commits alone may be corrected only then, because
+ * afterwards nothing else would show that such commits may exist.
  */
 static bool
 is_bypass_recorded(const struct record *record)
@@ -293,8 +305,11 @@ set_names(struct database *database, struct moment now)
 	}
 	syncrep->is_named = false;
 	request.from_nothing = decide_sync_names_had_empty_rule(record);
-	/* On a new primary, clients wait for the setting but not for the proof
-	 * that it is in force. */
+	/*
+	 * A new primary first sets the names without the proof that they are in
+	 * force, so that clients need not wait for the proof. A second request
+	 * follows.
+	 */
 	request.prove = request.from_nothing || !syncrep->is_unproven;
 	if (request.from_nothing)
 		factor =
@@ -501,7 +516,8 @@ advance_idle(struct database *database, struct moment now)
 
 	if (record->spent && may_try(database, now)) {
 		/*
-		 * Clear the mark of a used failover, left over from mode=lite.
+		 * record.spent is left over from a failover in mode=lite: clear
+		 * it.
 		 */
 		record_changed(database, clear_spent, now);
 	} else if (sync_settings_repair_is_open(database) &&
@@ -522,7 +538,10 @@ advance_idle(struct database *database, struct moment now)
 	}
 }
 
-/* Returns true if the server was observed after the change of the setting. */
+/*
+ * Returns true if the server was observed after the keeper changed
+ * synchronous_standby_names.
+ */
 static bool
 was_observed_since_change(const struct database *database)
 {
@@ -530,8 +549,10 @@ was_observed_since_change(const struct database *database)
 	       database->observer.nseen != database->syncrep.nnamed;
 }
 
-/* Looks for another rule, because the standbys that the change waits for may
- * never return. */
+/*
+ * Looks for another rule while a change of the rule is stuck, because the
+ * standbys that the change waits for may never return.
+ */
 static void
 try_alternatives(struct database *database, struct moment now)
 {
@@ -547,9 +568,9 @@ try_alternatives(struct database *database, struct moment now)
 }
 
 /*
- * Retries setting synchronous_standby_names. A standby's name is unknown until
- * its keeper has reported it, which may never happen, so another rule is
- * considered meanwhile.
+ * Retries setting synchronous_standby_names. A standby's application_name is
+ * unknown until its keeper has reported it, which may never happen, so another
+ * rule is considered meanwhile.
  */
 static void
 advance_naming(struct database *database, struct moment now)
@@ -752,8 +773,8 @@ syncrep_tick(struct database *database, struct moment now)
 	syncrep_facts_watch(database, now);
 	verdict = syncrep_facts_verdict(database);
 	/*
-	 * Both timers start anew after a restart of the keeper, because it has
-	 * no reports about the standbys yet.
+	 * Both timers also start anew after a restart of the keeper, because
+	 * the new keeper has no reports about the standbys yet.
 	 */
 	if (!is_primary || !moment_is_set(database->syncrep.short_since) ||
 	    syncrep_facts_shortage(database, NULL) == NULL)

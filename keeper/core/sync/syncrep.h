@@ -33,8 +33,9 @@ struct why;
  *
  * A new primary acknowledges commits only when enough standbys have its WAL. If
  * the only standby left must be rebuilt, but rules of an earlier primary depend
- * on its old data, both wait for each other. In a cluster of two nodes this
- * would happen after each failover that left the old primary with extra WAL.
+ * on its old data, the rebuild waits for the removal of those rules, and that
+ * removal waits for the rebuild. In a cluster of two nodes this would happen
+ * after each failover that left the old primary with extra WAL.
  *
  * The new primary has all commits that those rules protect. So it may replace
  * them by one empty rule, which means that only the primary has all data. No
@@ -60,23 +61,27 @@ bool decide_rebuild_deadlock(const struct rebuild_deadlock_facts *facts,
     const char *(*name)(uint32_t node), struct why *ret_why);
 
 /*
- * Chooses the first rule of a new primary, which is recorded with its grant.
+ * Chooses the first rule of a new primary. The caller records the rule together
+ * with the grant.
  */
 bool syncrep_first_rule(struct database *database, struct moment now,
     struct rule *ret_rule, struct why *why);
 
 /* In lite mode: how long synchronous_standby_names has been unchanged. */
 struct lite {
-	/* The present setting. */
+	/*
+	 * The present synchronous_standby_names, and the settings that bypass
+	 * it.
+	 */
 	struct sync_settings sync_settings;
 	struct moment since; /* when it was first seen; 0: not yet */
 	/*
-	 * The server's clock, in microseconds, from which new statements use
-	 * the setting; 0: not yet, or not needed. Older statements may still
-	 * use an earlier setting.
+	 * Statements that began after this time, in microseconds of the
+	 * server's clock, use the present setting; older ones may still use an
+	 * earlier one. 0: not known yet, or not needed.
 	 */
 	int64_t settled_at;
-	unsigned nobservations; /* number of observations at that time */
+	unsigned nobservations; /* observer.nseen when settled_at was set */
 };
 
 struct syncrep {
@@ -88,37 +93,45 @@ struct syncrep {
 	 */
 	bool has_bypass;
 	/*
-	 * synchronous_standby_names has been set. Only then are the next four
-	 * fields valid: observer.nseen at that time, and the worker's results.
+	 * The keeper has set synchronous_standby_names. Only then are the next
+	 * four fields valid: nnamed is observer.nseen at that time, and the
+	 * others are from the database worker's answer.
 	 */
 	bool is_named;
 	unsigned nnamed;
 	struct lsn mark;
 	int64_t since;
 	bool probe_waited;
-	bool is_probing; /* the last request includes a test commit */
+	/* The last request to the database worker includes a test commit. */
+	bool is_probing;
 	/* Test commits that have failed since a rule last came into force. */
 	unsigned nprobes_failed;
-	struct moment answered_at; /* when the last request ended */
+	/* When the database worker last answered such a request. */
+	struct moment answered_at;
 	/*
-	 * The new primary has not set synchronous_standby_names yet. Its first
-	 * request skips the proof that the setting is in force, so that clients
-	 * need not wait for it.
+	 * The keeper has not set synchronous_standby_names on the new primary
+	 * yet. The first request to the database worker skips the proof that
+	 * the setting is in force, so that clients need not wait for that
+	 * proof.
 	 */
 	bool is_unproven;
 	/*
 	 * After a restart on the same node, the primary may have WAL that no
 	 * standby has and that was never acknowledged. Clients must not read
-	 * it, because it could still be lost. So they wait until the standbys
-	 * have it (the barrier of rule_change.h).
+	 * those commits, because they could still be lost. So the promotion
+	 * does not end until the standbys have that WAL (the barrier of
+	 * rule_change.h).
 	 */
 	bool waits_for_barrier;
 	struct moment short_since; /* since when too few standbys stream */
-	/* Since when this is a primary without a valid grant. */
+	/*
+	 * Since when this node's server has run as a primary without the newest
+	 * grant.
+	 */
 	struct moment stray_since;
 	/* Since when a walsender has old settings; unset if none has. */
 	struct moment stale_since;
-	/* Observer.nseen when walsenders were last checked. */
+	/* The value of observer.nseen when the walsenders were last checked. */
 	unsigned nexamined;
 	struct lsn barrier;
 	struct lite lite;
@@ -144,7 +157,7 @@ void syncrep_on_answer(struct database *database,
 
 /*
  * Aborts a change of the rule, because the server has restarted or stopped, or
- * its grant is no longer the newest.
+ * because this node's grant is no longer the newest.
  */
 void syncrep_on_cut(struct database *database, struct moment now);
 
@@ -166,14 +179,14 @@ void syncrep_delay(
 
 /*
  * Returns the server's clock at the last change of synchronous_standby_names. A
- * statement that began earlier may still use the old value. Returns 0 if such
- * statements need not be looked for.
+ * statement that began earlier may still use the old value. Returns 0 if the
+ * keeper need not look for such statements.
  */
 int64_t syncrep_since(const struct database *database);
 
 /*
- * True if all members have stored an empty rule of this node's primary, which
- * states that it may have commits that no other node has.
+ * True if all members have stored an empty rule of this node's primary. That
+ * rule states that the primary may have commits that no other node has.
  */
 bool syncrep_rests_on_primary(const struct database *database);
 

@@ -23,9 +23,9 @@
 #define CONTRARY_MS 10000
 
 /*
- * True if the standby's keeper reports that it does not stream, or lacks WAL up
- * to flushed. Pass 0 to skip the check of the WAL. A server that does not
- * answer queries may still stream, so that is no contradiction.
+ * True if the standby's keeper reports that the standby does not stream, or
+ * lacks WAL up to `flushed`. Pass 0 to skip the check of the WAL. A server that
+ * does not answer queries may still stream, so that case returns false.
  */
 static bool
 duplicate_name_is_contradicted(const struct report *report, struct lsn flushed)
@@ -75,8 +75,9 @@ clear_contradiction(struct duplicate_names *duplicate_names, uint32_t node)
 }
 
 /*
- * Returns the flushed position that the standby's report must reach. It is
- * fixed at the first contradiction, so that the report can catch up with it.
+ * Returns the position that the standby's own report must reach, to confirm
+ * what the primary saw flushed. The position is frozen when the two first
+ * disagree, so that a report that merely lags can catch up.
  */
 static struct lsn
 position_to_confirm(const struct duplicate_names *duplicate_names,
@@ -105,9 +106,9 @@ note_contradiction(struct duplicate_names *duplicate_names, uint32_t node,
 
 /*
  * True if a recent report of the standby contradicts what the primary sees. The
- * age matters because Corosync delivers no reports while any node stalls. If
- * stalls are tolerated, the last report then stays valid, but does not cover
- * the WAL that was flushed since.
+ * report must be recent because Corosync delivers nothing while any node
+ * stalls. During a tolerated stall the last report stays valid, but lacks the
+ * WAL that was flushed since.
  */
 static bool
 contradicts_primary(const struct database *database, const struct peer *peer,
@@ -122,8 +123,9 @@ contradicts_primary(const struct database *database, const struct peer *peer,
 }
 
 /*
- * Excludes a tolerated stall of this node from the duration of each
- * contradiction, because the first reports that it reads afterwards are old.
+ * After a tolerated stall of this node, moves the start of each disagreement
+ * between the primary and a standby's report forward by the stall's duration,
+ * because the first reports that this keeper reads afterwards are old.
  */
 static void
 skip_stall(struct duplicate_names *duplicate_names, unsigned tolerance_s,
@@ -176,9 +178,11 @@ syncrep_duplicate_address(
 	return duplicate_names->contrary[i].address;
 }
 
-/* A standby stays synchronous during a short interruption. */
+/*
+ * A standby stays synchronous if its stream is interrupted for less than this.
+ */
 #define STREAM_GRACE_MS 2000
-/* A standby with a larger lag does not become synchronous yet. */
+/* A standby that lags by more than this is not added to the rule yet. */
 #define SYNC_LAG_BYTES (UINT64_C(16) * 1024 * 1024)
 
 static void
@@ -288,14 +292,19 @@ init_sync_facts(const struct database *database, struct sync_facts *facts)
 
 	memset(facts, 0, sizeof(*facts));
 	facts->primary = database_data(database);
+	/*
+	 * A node that is alone with a quorum device's vote has the only current
+	 * record. It may drop the other node from its rule only if the device
+	 * is GaussHA's own, which never votes for a node with an older record.
+	 */
 	facts->may_drop = database->view.group.nnodes > 1 ||
 			  verdict->device_votes == 0 || verdict->is_gateway;
 	if (record->nrules > 0 &&
 	    rule_same_data(&record_last_rule(record)->owner, &facts->primary))
 		facts->present = record_last_rule(record);
 	/*
-	 * A database with only one instance starts with an empty rule, which
-	 * stays until sync_least standbys stream.
+	 * A database on only one node starts with an empty rule. That rule
+	 * stays until nodes are added and sync_least standbys stream.
 	 */
 	is_first = facts->present == NULL && of->ndatabases == 1;
 	for (unsigned i = 0; i < of->nsync_targets && i < RULE_GROUPS_MAX; i++)
@@ -396,8 +405,8 @@ add_recorded(const struct record *record, struct sync_facts *facts)
 }
 
 /*
- * Fills in an unknown incarnation from the record's rules, because a database
- * that has just stopped does not report it.
+ * If data->incarnation is unknown, takes it from the record's rules, because
+ * the keeper of a server that has just stopped reports none.
  */
 static void
 complete_data(const struct record *record, struct member *data)
@@ -429,8 +438,8 @@ is_ahead(const struct database *database, const struct report *report)
 }
 
 /*
- * No standby streams from the candidate yet. Those that refuse the old primary
- * count as streaming, because they will follow the candidate. So do the
+ * No standby streams from the candidate yet. The standbys that refuse the old
+ * primary count as streaming, because they will follow the candidate. So do the
  * cascaded standbys in a region that takes over.
  */
 void
@@ -501,8 +510,8 @@ syncrep_facts_of_deadlock(const struct database *database, struct moment now,
 
 /*
  * A standby's incarnation is filled in only while its keeper reports and no
- * foreign server uses its name. Without it, the standby does not count for the
- * barrier.
+ * foreign server uses its name. Without an incarnation, the standby does not
+ * count for the barrier.
  */
 void
 syncrep_facts_of_force(const struct database *database, struct moment now,

@@ -22,13 +22,13 @@ struct sync_facts;
 
 /*
  * State for detecting a foreign server that streams under the name of one of
- * this cluster's standbys. The commits that it acknowledges are on no real
- * standby.
+ * this cluster's standbys. The commits that such a server acknowledges may be
+ * on none of the cluster's standbys.
  *
  * openGauss identifies standbys by application_name only. The source address
  * proves nothing, because openGauss binds to local_bind_address and not to the
- * localhost of replconninfo. So what the primary sees is compared with the
- * report of the standby's own keeper.
+ * localhost of replconninfo. So the primary's view of each stream is compared
+ * with the report of the standby's own keeper.
  *
  * A standby is added to the rule only if its keeper confirms that it streams. A
  * connection is treated as foreign if that keeper has contradicted the primary
@@ -41,7 +41,11 @@ struct duplicate_names {
 	struct {
 		uint32_t node; /* 0: free */
 		struct moment since;
-		struct lsn flushed; /* as the primary saw it at that time */
+		/*
+		 * The standby's flushed position as the primary saw it at
+		 * `since`.
+		 */
+		struct lsn flushed;
 		char address[64];
 	} contrary[PARTITION_NODES_MAX];
 };
@@ -64,8 +68,10 @@ const char *syncrep_duplicate_address(
  * server. */
 void syncrep_facts_watch(struct database *database, struct moment now);
 
-/* Treats the members of a new primary's rule as streaming, to give them time to
- * connect. */
+/*
+ * Treats the members of a new primary's rule as if they had just streamed, so
+ * that they stay in the rule while they connect.
+ */
 void syncrep_facts_expect(struct database *database, struct moment now);
 
 /*

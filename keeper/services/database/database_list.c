@@ -41,7 +41,9 @@ database_data(const struct database *database)
 	return data;
 }
 
-/* For this node, use the registration, which is newer than the report. */
+/*
+ * For this node, use the agent's registration, which is newer than the report.
+ */
 unsigned
 database_preferences(
     const struct database *database, const struct report *report)

@@ -19,17 +19,22 @@ struct report;
 /* Returns NULL if there is no database with this name. */
 struct database *databases_find(struct keeper *keeper, const char *name);
 
-/* Returns NULL if i is too high. */
+/* Returns the i-th database, or NULL if there are fewer. */
 struct database *databases_at(struct keeper *keeper, unsigned i);
 
 /* True if an agent has registered a database on this node. */
 bool databases_are_registered(const struct keeper *keeper);
 
-/* Returns this node's data; its incarnation is 0 while unknown. */
+/*
+ * Returns this node's id together with the incarnation of its data, which is 0
+ * while unknown.
+ */
 struct member database_data(const struct database *database);
 
-/* Returns the reporting node's preferences, set by the administrator: enum
- * preference. */
+/*
+ * Returns the bits of enum preference (never_sync and the like) that the
+ * administrator has set for the reporting node.
+ */
 unsigned database_preferences(
     const struct database *database, const struct report *report);
 

@@ -11,7 +11,7 @@
 
 /*
  * Copies a report without the fields that change all the time, such as WAL
- * positions. Those wait for the next regular report.
+ * positions. A change of those fields alone does not cause an extra report.
  */
 static void
 copy_without_positions(const struct report *report, struct report *still)
@@ -43,8 +43,9 @@ encode(unsigned char *buf, size_t size, const struct report *report)
 }
 
 /*
- * Compares the bytes first, which is enough for most reports. If they differ,
- * compares the encodings, because some bytes are never sent.
+ * True if the reports differ, apart from positions. Compares the structs first,
+ * which is enough for most reports. If they differ, compares the encoded
+ * packets, because some bytes of the struct are never sent.
  */
 static bool
 has_changed(const struct report *before, const struct report *now)

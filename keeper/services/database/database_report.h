@@ -2,9 +2,10 @@
 /*
  * database_report.h - sends this node's report to the group.
  *
- * The core must report each step before it takes the next one, but a report
- * also describes the layers above it. So the content comes from the callback
- * database->make_report, which changes nothing.
+ * keeper/core/ must report each step before it takes the next one, but a report
+ * also describes the state of the higher layers, which the core may not call.
+ * So the content comes from the callback database->make_report, which changes
+ * nothing.
  */
 #ifndef KEEPER_SERVICES_DATABASE_DATABASE_REPORT_H
 #define KEEPER_SERVICES_DATABASE_DATABASE_REPORT_H
@@ -13,7 +14,10 @@
 
 struct database;
 
-/* Sends the report if it has changed, or if the regular one is due. */
+/*
+ * Sends this node's report to all keepers if it has changed, or if the last one
+ * is REPORT_MS old.
+ */
 void database_report(struct database *database, struct moment now);
 
 /* Sends the report even if it has not changed. */

@@ -12,7 +12,10 @@
 
 struct database;
 
-/* Each sends a message to the group; false if that is impossible. */
+/*
+ * Each of these sends a message to all keepers. Those with a result return
+ * false if the message could not be sent.
+ */
 bool database_send_call(struct database *database, enum message_code_kind kind,
     const struct message_call *call);
 void database_send_promotion(
@@ -24,8 +27,10 @@ bool database_send_task(
 bool database_send_peer(
     struct database *database, const struct new_peer_message *peer);
 
-/* Leaves the group if the message cannot be encoded, because all members would
- * wait for it. */
+/*
+ * Sends a message of the view protocol. If it cannot be encoded, this keeper
+ * leaves the group, because all members would wait for the message.
+ */
 void database_send_view_message(
     struct database *database, const struct message *message);
 

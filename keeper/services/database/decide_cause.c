@@ -75,7 +75,10 @@ cause_of_absent(
 	return CAUSE(ABSENT, facts->name);
 }
 
-/* Returns false if the node itself had no trouble. */
+/*
+ * Writes the cause if the old primary's node, network or keeper has failed.
+ * Returns false if at most its database has.
+ */
 static bool
 cause_in_node(
     const struct cause_facts *facts, char ret_cause[HISTORY_CAUSE_MAX])
@@ -182,7 +185,10 @@ has_addition(const char *cause)
 	return false;
 }
 
-/* Keepers of all releases accept a cause that continues after a semicolon. */
+/*
+ * The addition follows a semicolon, because keepers of all GaussHA versions
+ * accept a known entry whose cause was extended in that way.
+ */
 bool
 decide_cause_addition(const struct history *history, const char *node,
     struct ending ending, struct promotion_entry *ret_entry)
@@ -193,8 +199,9 @@ decide_cause_addition(const struct history *history, const char *node,
 	while (at < history->n && history->entries[at].term <= ending.term)
 		at++;
 	/*
-	 * The history must have the node's own term. Otherwise the next entry
-	 * could be about a later absence.
+	 * The history must have an entry for the term in which this node was
+	 * the primary. Otherwise the next entry could be about a later absence
+	 * of this node.
 	 */
 	if (at == 0 || at == history->n || additions[ending.kind] == NULL ||
 	    history->entries[at - 1].term != ending.term)

@@ -4,7 +4,7 @@
  *
  * The result is only for the history; no decision depends on it. The other
  * nodes see only how a node disappears. The node itself knows more, but can
- * report it only when it has returned.
+ * report the cause only after it has returned.
  */
 #ifndef KEEPER_SERVICES_DATABASE_DECIDE_CAUSE_H
 #define KEEPER_SERVICES_DATABASE_DECIDE_CAUSE_H
@@ -16,14 +16,20 @@
 
 /* An ending is the event that ended a node's service, as that node saw it. */
 
-/* The numbers are stored, and sent to other nodes. */
+/*
+ * The values of this enum are stored and sent to other nodes, so they must not
+ * change.
+ */
 enum ending_kind {
-	ENDING_UNKNOWN, /* it never served, or its release sends none */
-	ENDING_NONE,    /* it serves or streams */
-	ENDING_STOPPED, /* by an agent */
+	/*
+	 * The node has never served, or its GaussHA version reports no ending.
+	 */
+	ENDING_UNKNOWN,
+	ENDING_NONE,    /* the node still serves or streams */
+	ENDING_STOPPED, /* an agent has stopped the server */
 	ENDING_DIED,
 	ENDING_HUNG,    /* the server did not answer */
-	ENDING_RESET,   /* the node has booted without a stop */
+	ENDING_RESET,   /* the node has rebooted without stopping the server */
 	ENDING_CUT_OFF, /* Corosync had no quorum */
 	ENDING_NO_VIEW, /* a quorum, but too few keepers answered */
 	ENDING_STALLED, /* the keeper got no CPU for longer than the tolerance
@@ -36,38 +42,44 @@ enum ending_kind {
 
 struct ending {
 	enum ending_kind kind;
-	uint64_t term; /* in which it was the primary; 0 for a standby */
+	/* The term in which the node was the primary; 0 for a standby. */
+	uint64_t term;
 };
 
 struct ending_facts {
-	uint64_t serves_term; /* 0 unless it is the recorded, working primary */
+	/*
+	 * The server's term if this node is the recorded primary and works;
+	 * otherwise 0.
+	 */
+	uint64_t serves_term;
 	bool streams;
 	bool has_stalled, is_fenced, lacks_corosync, lacks_quorum, lacks_view;
 	bool hangs, has_died, is_stopped;
 };
 
 /*
- * Updates the ending. The first failure is kept, because later ones are its
- * consequences.
+ * Returns the node's new ending, given the previous one. The first failure is
+ * kept, because later ones are its consequences.
  */
 struct ending decide_ending(
     struct ending before, const struct ending_facts *facts);
 
 /*
- * Returns the ending for a keeper that has just started, from the one that its
- * predecessor stored.
+ * Returns the ending for a keeper that has just started. `stored` is the ending
+ * that the previous keeper process has stored.
  */
 struct ending decide_ending_at_start(struct ending stored, bool has_booted);
 
 /*
- * The cause of a promotion that no administrator has requested.
+ * The rest of this file finds the cause of a promotion that no administrator
+ * has requested.
  */
 
-/* How this node saw the primary leave the group. */
+/* How the old primary's node left the keepers' group, as this node saw it. */
 enum departure {
 	DEPARTURE_NONE,
 	DEPARTURE_NODE,   /* the node's Corosync left too */
-	DEPARTURE_KEEPER, /* its Corosync stayed */
+	DEPARTURE_KEEPER, /* only the keeper left; the node's Corosync stayed */
 	DEPARTURE_SILENT, /* its Corosync ran, but its keeper sent nothing */
 };
 
@@ -75,15 +87,20 @@ struct cause_facts {
 	const char *name; /* of the old primary's node */
 	bool is_member;
 	enum departure departure;
-	bool has_seen_primary; /* since this keeper's start */
+	/* This keeper has seen a primary since its start. */
+	bool has_seen_primary;
 	/* The ending that all other nodes with a database report, or
 	 * ENDING_UNKNOWN if they differ. */
 	enum ending_kind others;
 
-	/* From the old primary's report, if is_member. */
+	/*
+	 * This and the next members are from the old primary's report, if
+	 * is_member.
+	 */
 	enum ending_kind ending;
 	bool hands_over, died;
-	const char *defect; /* that harms clients; NULL: none */
+	/* The node's defect, if it harms clients; else NULL. */
+	const char *defect;
 };
 
 /* Returns false if the keepers know no cause. */
@@ -91,8 +108,9 @@ bool decide_cause(
     const struct cause_facts *facts, char ret_cause[HISTORY_CAUSE_MAX]);
 
 /*
- * Called on a former primary. Finds the promotion that replaced it while it was
- * absent, and appends its ending to that entry's cause. Returns false if there
+ * Called on a former primary. Finds the history entry of the promotion that
+ * replaced this node while it was absent. Copies that entry to ret_entry, and
+ * appends to its cause what had happened to this node. Returns false if there
  * is nothing to add, or no room.
  */
 bool decide_cause_addition(const struct history *history, const char *node,

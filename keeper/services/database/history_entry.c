@@ -42,8 +42,9 @@ reported_ending(const struct report *report)
 }
 
 /*
- * Returns the ending that all nodes but the primary report, if they agree.
- * Skips nodes that only vote, because they have never served.
+ * Returns the ending (the event that ended a node's service) that all nodes but
+ * the primary report, or ENDING_UNKNOWN if they differ. Skips nodes that only
+ * vote, because they have never served.
  */
 static enum ending_kind
 ending_of_others(const struct peers *peers, uint32_t primary, struct moment now)

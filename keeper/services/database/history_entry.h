@@ -17,7 +17,10 @@ struct database;
 void history_entry_make(const struct database *database, struct moment now,
     struct promotion_entry *ret_entry);
 
-/* Returns false if the keepers do not know why this primary has ended. */
+/*
+ * Writes to ret_cause why the primary on the node `primary` has ended. Returns
+ * false if the keepers do not know.
+ */
 bool history_entry_find_cause(const struct database *database, uint32_t primary,
     struct moment now, char ret_cause[HISTORY_CAUSE_MAX]);
 

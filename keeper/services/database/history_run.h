@@ -17,13 +17,19 @@ struct promotion_entry;
 struct history_run {
 	bool is_new;            /* the list is newer than the file */
 	bool is_writing;        /* a write is pending */
-	struct moment retry_at; /* after a failed write */
-	struct moment added_at; /* of the newest entry */
-	/* The last entry that the full list dropped before it was exported. */
+	struct moment retry_at; /* when a failed write is repeated */
+	struct moment added_at; /* when the newest entry was added */
+	/*
+	 * The term of the last entry that was dropped from the full list before
+	 * it was exported to the metadatabase.
+	 */
 	uint64_t dropped_term;
 };
 
-/* Adds or amends the entry, and starts to store the list. */
+/*
+ * Adds the entry to the history, or updates the known entry of the same term.
+ * Starts to write the history's file if anything has changed.
+ */
 void history_run_add(struct database *database,
     const struct promotion_entry *entry, struct moment now);
 

@@ -62,8 +62,10 @@ links_start(struct keeper *keeper, void (*on_readable)(void *keeper))
 	const struct keeper_io *io = keeper->io;
 
 	links->on_readable = on_readable;
-	/* As stored by the previous keeper. The process will report whether it
-	 * is still true. */
+	/*
+	 * Take over from the previous keeper whether this node is excluded from
+	 * the cluster. The link worker will report whether that is still true.
+	 */
 	links->status.is_left_out =
 	    io->left_out_exists(keeper->state_directory);
 	io->left_out_prepare(keeper->state_directory);
@@ -81,15 +83,17 @@ links_stop(struct keeper *keeper)
 		return;
 	io->loop_unwatch(links->worker.fd);
 	io->link_worker_stop(&links->worker);
-	/* A node that was left out keeps its packet filter, so that it forms no
-	 * ring with other such nodes. */
+	/*
+	 * A node that is excluded from the cluster keeps its packet filter, so
+	 * that it forms no Corosync ring with other excluded nodes.
+	 */
 	if (!links->status.is_left_out)
 		io->ring_filter_clear();
 }
 
 /*
- * Does not compare the roster: clock_s changes every second, so a new roster is
- * sent soon anyway.
+ * The roster need not be compared: clock_s changes every second, so the order
+ * is sent again soon anyway, with the new roster.
  */
 static bool
 is_same_order(const struct link_order *a, const struct link_order *b)

@@ -23,51 +23,63 @@ struct keeper;
 struct links {
 	struct link_worker worker;
 	void (*on_readable)(void *keeper);
-	struct link_order order; /* as last sent to the process */
+	/* This node's state as last sent to the link worker. */
+	struct link_order order;
 	struct link_update status;
 	struct privilege_user user;
 	struct lease_direct_message heartbeat;
-	uint32_t awaited;         /* a node with data that a promotion needs */
+	/* A missing node whose data a promotion needs; 0: none. */
+	uint32_t awaited;
 	struct moment awaited_at; /* when a view last lacked that node */
 };
 
 /*
- * Starts the process. The event loop calls on_readable when it sends an update.
+ * Starts the link worker process. The event loop calls on_readable when the
+ * worker has sent an update.
  */
 void links_start(struct keeper *keeper, void (*on_readable)(void *keeper));
 void links_stop(struct keeper *keeper);
 
-/* Sends this message about leases directly to each other node, repeatedly,
- * until the next call. */
+/*
+ * Has the link worker send this lease message to each other node outside of
+ * Corosync, repeatedly, until the next call.
+ */
 void links_send_lease(struct keeper *keeper,
     const struct lease_direct_message *heartbeat,
     const struct electors *electors);
 
-/* Passes changes of this node's state to the process, and starts a new process
- * if it has ended. electors may be NULL. */
+/*
+ * Passes changes of this node's state to the link worker, and starts a new
+ * worker if the old one has ended. electors may be NULL.
+ */
 void links_send_order(struct keeper *keeper, const struct electors *electors);
 
 /* Returns a sentence about broken links, or "" if there are none. */
 const char *links_problem(const struct keeper *keeper);
-/* Returns only the part about paths that lose long packets, or "". */
+/*
+ * Returns a sentence about network paths that lose long packets, or "" if there
+ * are none.
+ */
 const char *links_narrow(const struct keeper *keeper);
 
 /*
- * Returns true if the node reports directly that it runs a primary without
- * corosync.
+ * Returns true if `node` reports in a direct message that it runs a primary
+ * while its corosync is not running.
  */
 bool links_serves_beside(const struct keeper *keeper, uint32_t node);
 
 bool links_are_left_out(const struct keeper *keeper);
 
 /*
- * If the cluster has left this node out, returns a sentence that says why;
- * otherwise "".
+ * If the other nodes have excluded this node from the cluster, returns a
+ * sentence that says why; otherwise "".
  */
 const char *links_removal(const struct keeper *keeper);
 
-/* Returns true if this node was left out, and must also stop its databases at
- * once (decide_left_out.h). */
+/*
+ * Returns true if the other nodes have excluded this node from the cluster, and
+ * it must also stop its databases at once (decide_left_out.h).
+ */
 bool links_are_outserved(const struct keeper *keeper);
 
 /* True if direct messages have ever passed to and from that node. */

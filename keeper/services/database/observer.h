@@ -26,13 +26,16 @@ struct observer;
  */
 
 /*
- * Starts a survey on this node, and a second one after it, because the caller
- * cannot know whether the first began before its request.
+ * Starts a survey of the database's files and settings on this node, and a
+ * second one after it, because a survey that was already running may have
+ * missed the caller's change.
  */
 void observer_survey_now(struct database *database);
 
-/* Requests surveys on all nodes, with this keeper's next report. Has no effect
- * within a second after the last request. */
+/*
+ * Makes all nodes survey their databases. The request travels in this keeper's
+ * next report. Has no effect within a second after the last request.
+ */
 void observer_request_surveys(struct database *database, struct moment now);
 
 /* Must be called when a survey begins. */
@@ -51,16 +54,21 @@ struct observer {
 	struct db_worker worker;
 	pid_t pid;    /* of the postmaster; 0: not running */
 	int pid_fd;   /* -1: none */
-	bool is_seen; /* seen was read since this postmaster started */
+	bool is_seen; /* `seen` is from the present postmaster */
 	struct db_worker_observation seen;
-	struct lsn replayed; /* with seen; 0 unless it is a standby */
-	/* Pid of that statement, if seen.is_statement_old; 0: unknown. */
+	/* The replay position, read with `seen`; 0 except on a standby. */
+	struct lsn replayed;
+	/*
+	 * If seen.is_statement_old, the pid of the session that runs the old
+	 * statement; 0: unknown.
+	 */
 	int64_t old_session;
 	struct why denial; /* why the server admits no session, or "" */
 	bool login_hangs;  /* gauss/sessions/login_watch.h */
 	struct login_result login;
-	struct moment logged_in_at; /* see db_worker_answer */
-	unsigned nseen;             /* number of observations */
+	/* When the last login that got a reply began. */
+	struct moment logged_in_at;
+	unsigned nseen; /* number of observations */
 	struct moment asked_at, renewed_at, surveyed_at;
 	/*
 	 * Start of the observation in progress, and of the last answered one.
@@ -68,28 +76,38 @@ struct observer {
 	struct moment began_at, observed_at;
 	/* Sessions that may block the standby's replay. */
 	struct readers suspects;
-	struct survey survey; /* the last one, also of an earlier postmaster */
+	/* The last survey, possibly of an earlier postmaster. */
+	struct survey survey;
 	char fullest[DISK_USAGE_MOUNT_MAX];
 	struct survey_limits limits; /* read from the present postmaster */
-	int64_t surveyed_run;        /* seen.run of that survey */
-	unsigned nrequested;         /* surveys to make at once */
+	int64_t surveyed_run;        /* seen.run when that survey was made */
+	/* How many surveys are still to be made without a pause. */
+	unsigned nrequested;
 	unsigned survey_request; /* number of the last request for surveys */
 	struct moment requested_at;
 	uint32_t readdressed; /* the last DB_WORKER_READDRESS that succeeded */
 
-	/* Since this postmaster started: it has answered, and was a primary at
-	 * the last answer. */
+	/*
+	 * has_answered: the present postmaster has answered a query.
+	 * was_primary: it was a primary at its last answer.
+	 */
 	bool has_answered, was_primary;
-	/* holds_back: the server was stopped, or died as a primary, and has
-	 * neither streamed nor been a primary since. has_died: it died; a later
-	 * stop by Pacemaker does not change that. */
+	/*
+	 * holds_back: the server was stopped, or died as a primary, and has
+	 * neither streamed nor been a primary since; other nodes are then
+	 * promoted first. has_died: the server ended without being stopped; a
+	 * later stop action does not reset this.
+	 */
 	bool holds_back, has_died;
 	bool is_standing_down; /* an agent is stopping the server */
 	struct moment stood_down_at;
-	bool is_found;    /* it is known whether a postmaster runs */
-	bool is_building; /* its data is incomplete */
+	bool is_found;    /* the keeper knows whether a postmaster runs */
+	bool is_building; /* the data is being rebuilt, or is incomplete */
 	int percent;      /* of the build; -1: not known */
-	/* Proves the death of a postmaster that still exists. */
+	/*
+	 * A child process that checks whether a postmaster is dead although its
+	 * process still exists.
+	 */
 	struct background_task prover;
 	pid_t suspected;
 	struct dead_server dead; /* the postmaster last proven dead */
@@ -121,7 +139,10 @@ void observer_forget_refusal(struct database *database);
 
 /* Returns true if the server runs and has answered the last observation. */
 bool observer_sees(const struct database *database);
-/* Like observer_sees(), if the server is a standby, also a cascaded one. */
+/*
+ * Like observer_sees(), but true only if the server is a standby, including a
+ * cascaded one.
+ */
 bool observer_sees_standby(const struct database *database);
 bool observer_sees_primary(const struct database *database);
 

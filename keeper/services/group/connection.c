@@ -102,8 +102,10 @@ connection_name_of(const struct keeper *keeper, uint32_t node)
 	return "";
 }
 
-/* Closes the connection from a timer, because this may be called from a
- * callback of the connection. */
+/*
+ * The connection is closed later, from a timer, because the caller may be one
+ * of the connection's callbacks.
+ */
 void
 connection_leave(struct keeper *keeper, const char *reason, int64_t for_ms)
 {

@@ -36,33 +36,45 @@ struct connection {
 	struct moment received_at;
 	struct corosync_worker_nodes nodes;
 	struct tally tally;
-	bool is_broken;  /* close the connection when no callback is running */
-	bool is_leaving; /* connection_leave() was called, for leave_ms */
+	/* The connection must be closed as soon as no callback is running. */
+	bool is_broken;
+	/* connection_leave() was called; rejoin after leave_ms. */
+	bool is_leaving;
 	int64_t leave_ms;
-	/* Run by connection_leave()'s timer. */
+	/* Closes the connection. connection_leave() calls it from a timer. */
 	void (*close_to_leave)(void *keeper);
 	struct absence_log absence;
 	struct loop_timer retry, again, check_silence;
 
 	struct partition_group members;
 	bool is_excluded[PARTITION_NODES_MAX]; /* by index in members */
-	bool is_regrouped; /* the new group was not passed on yet */
+	/* The group has changed, and the other modules were not told yet. */
+	bool is_regrouped;
 	struct partition_verdict verdict;
-	/* The quorum service's last verdict. It is reported together with the
-	 * latest votes, when the result has changed. */
+	/*
+	 * The last notification of Corosync's quorum service. The other modules
+	 * get it together with the latest votes, whenever that combination has
+	 * changed.
+	 */
 	struct verdict last_verdict;
 	/* Messages to be sent, each as its length and its bytes. */
 	unsigned char queue[CONNECTION_QUEUE_BYTES];
 	size_t nqueue;
 };
 
-/* Returns the tolerance that corosync had last, or 0 if it has none. */
+/*
+ * Returns the tolerated length of a stall in seconds, as last read from
+ * corosync's configuration; 0 if none is set.
+ */
 unsigned connection_tolerance_s(const struct keeper *keeper);
 
 /* Sets the number of votes that corosync expects (votes.h). */
 void connection_expect(struct keeper *keeper, unsigned nvotes);
 
-/* Returns all members of the group, including excluded ones. */
+/*
+ * Returns all keepers in the process group, including those that are excluded
+ * from views (is_excluded).
+ */
 const struct partition_group *connection_members(const struct keeper *keeper);
 
 /* Returns true if the node's corosync is in this ring, even without a keeper.
@@ -91,7 +103,10 @@ const char *connection_name_of(const struct keeper *keeper, uint32_t node);
 void connection_leave(
     struct keeper *keeper, const char *reason, int64_t for_ms);
 
-/* Leaves the group for a moment, so that no member waits for this keeper. */
+/*
+ * Leaves the process group and rejoins after half a second, so that no member
+ * keeps waiting for a message from this keeper.
+ */
 void connection_leave_briefly(struct keeper *keeper, const char *reason);
 
 /* Returns false if this keeper is not in the group. */

@@ -2,8 +2,8 @@
 /*
  * message_code.h - the messages between keepers as packets (wire.h).
  *
- * A packet does not contain its sender: Corosync provides it, so it cannot be
- * forged.
+ * A packet does not contain its sender: Corosync provides the sender's node id,
+ * so that id cannot be forged.
  */
 #ifndef KEEPER_SERVICES_GROUP_MESSAGE_CODE_H
 #define KEEPER_SERVICES_GROUP_MESSAGE_CODE_H
@@ -16,10 +16,13 @@
 
 /* A switchover that a person requested. */
 struct switchover_message {
-	uint32_t node; /* 0: the request is withdrawn */
+	uint32_t node; /* the requested primary; 0: the request is withdrawn */
 	bool is_forced;
 	uint32_t for_ms;
-	/* The requester, for the history; "" from releases before 0.3.0. */
+	/*
+	 * Who requested the switchover, for the history; "" from GaussHA
+	 * versions before 0.3.0.
+	 */
 	char cause[HISTORY_CAUSE_MAX];
 };
 
@@ -31,7 +34,10 @@ struct task_message {
 	uint32_t for_ms;
 };
 
-/* The addresses of a machine and of its replacement; since 0.3.0. */
+/*
+ * The IP addresses of a replaced machine (from) and of its replacement (to);
+ * since 0.3.0.
+ */
 struct new_peer_message {
 	char from[REPORT_NAME_MAX], to[REPORT_NAME_MAX];
 };
@@ -45,8 +51,15 @@ struct wire_packet;
  */
 enum message_code_kind {
 	MESSAGE_CODE_REPORT = 16,
-	MESSAGE_CODE_REFUSE, /* a candidate requests refusals and reports */
-	/* The candidate gave up: standbys may follow again. */
+	/*
+	 * A candidate asks all standbys to refuse the old primary, and to
+	 * report their positions.
+	 */
+	MESSAGE_CODE_REFUSE,
+	/*
+	 * The candidate has given up its promotion: the standbys may stream
+	 * again.
+	 */
 	MESSAGE_CODE_OVER,
 	MESSAGE_CODE_HISTORY,    /* one finished promotion */
 	MESSAGE_CODE_SWITCHOVER, /* a person requests a switchover */

@@ -9,11 +9,21 @@
 #include "gauss/sessions/session.h"
 #include "keeper/core/record/region.h"
 
-/* A standby that keeps up may lag by so much between two reports. */
+/*
+ * A standby counts as close to the primary if it lags by at most this. Even one
+ * that keeps up may seem to lag so much, because the two report at different
+ * times.
+ */
 #define NEAR_BYTES (UINT64_C(16) * 1024 * 1024)
-/* The time in which a node sends two reports. */
+/*
+ * A standby lacks WAL only if the primary's position has moved this much later
+ * than its own. A node sends two reports in this time.
+ */
 #define ADVANCED_MS 1000
-/* A working stream brings WAL sooner, also on a busy host. */
+/*
+ * A standby that lacks WAL and receives none for this long counts as cut off. A
+ * working stream is quicker, even on a busy host.
+ */
 #define CUT_OFF_MS 2000
 
 void
@@ -31,7 +41,10 @@ find_peer(struct peers *peers, uint32_t node)
 	return NULL;
 }
 
-/* Reuses the slot of a node that left if no other is free. */
+/*
+ * Makes room for one more peer. If the table is full, drops a node that has
+ * left the group. Returns false if there is none.
+ */
 static bool
 free_slot(struct peers *peers)
 {
@@ -81,7 +94,10 @@ peers_regroup(struct peers *peers, const uint32_t nodes[], unsigned n)
 		peers->peer[i].is_member = false;
 		peers->peer[i].is_current = false;
 	}
-	/* First the remaining members, so that none of them loses its slot. */
+	/*
+	 * Mark the known nodes as members first, so that adding a new node does
+	 * not drop one of them from the table.
+	 */
 	for (unsigned i = 0; i < n; i++)
 		if (find_peer(peers, nodes[i]) != NULL)
 			add_member(peers, nodes[i]);
@@ -133,8 +149,8 @@ note_own_replay(struct peer *peer, struct moment now)
 }
 
 /*
- * A standby before 0.7.0 does not report its replay position, so take it from
- * the primary's report.
+ * A standby with a keeper before 0.7.0 does not report its replay position, so
+ * take that position from the primary's report.
  */
 static void
 note_older_standbys(
@@ -151,8 +167,11 @@ note_older_standbys(
 	}
 }
 
-/* The positions of an idle primary and its standby may differ by a few bytes,
- * so the primary must also have advanced since the standby did. */
+/*
+ * True if the standby is missing WAL that the primary has. The positions of an
+ * idle primary and its standby may differ by a few bytes, so the primary's
+ * position must also have moved later than the standby's.
+ */
 static bool
 lacks_wal(const struct peer *standby, const struct peer *primary)
 {

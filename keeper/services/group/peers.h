@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * peers.h - the last report of every member of the group. It is the same on
- * every node, since all receive the same reports in the same order.
+ * peers.h - the last report of every member of the group. The table is the same
+ * on every node, since all receive the same reports in the same order.
  *
  * Pure; the clock is an argument. Decisions use neither old reports nor those
  * from before the last change of the group, because the sender may be gone, or
@@ -21,22 +21,29 @@ struct sender;
 
 enum peers_presence {
 	PEERS_REPORTING, /* its report is current */
-	PEERS_OLD,       /* no report for REPORT_OLD_MS or the tolerance */
-	PEERS_WAITING,   /* a member without a report since the group changed */
-	PEERS_AWAY,      /* it has reported, and is no member now */
+	/*
+	 * Its last report is older than REPORT_OLD_MS, or than the tolerance
+	 * for stalls.
+	 */
+	PEERS_OLD,
+	PEERS_WAITING, /* a member without a report since the group changed */
+	PEERS_AWAY,    /* it has reported, and is no member now */
 };
 
 struct peer {
 	uint32_t node; /* 0: free */
 	bool is_member;
 	bool has_report; /* it has reported at least once */
-	bool is_current; /* received since the group changed */
+	bool is_current; /* it has reported since the group last changed */
 	bool has_run;    /* it has reported a running server since it joined */
 	struct moment received_at;
-	unsigned tolerance_s; /* in effect at received_at */
-	/* When it first reported its present WAL position. */
+	unsigned tolerance_s; /* the tolerance for stalls at received_at */
+	/* When the node first reported its present WAL position. */
 	struct moment moved;
-	/* When it first opened a stream at that position; 0: it has not. */
+	/*
+	 * When the standby first began to stream at its present WAL position;
+	 * unset if it has not.
+	 */
 	struct moment stream_opened;
 	/* Since when the primary has been ahead of this standby's position. */
 	struct moment lacks_since;
@@ -46,8 +53,9 @@ struct peer {
 };
 
 struct peers {
-	unsigned tolerance_s; /* fencing/tolerance.h */
-	unsigned npeers;      /* by ascending node */
+	/* The tolerance for stalls: fencing/tolerance.h. */
+	unsigned tolerance_s;
+	unsigned npeers; /* peer[] is sorted by node id */
 	struct peer peer[PARTITION_NODES_MAX];
 };
 
@@ -72,7 +80,10 @@ const struct peer *peers_named(const struct peers *peers, const char *name);
 const struct report *peers_find(
     const struct peers *peers, uint32_t node, struct moment now);
 
-/* Returns the current report with the lowest node above this one, or NULL. */
+/*
+ * Returns the current report of the node with the lowest id above `node`, or
+ * NULL.
+ */
 const struct report *peers_after(
     const struct peers *peers, uint32_t node, struct moment now);
 
@@ -84,12 +95,17 @@ const struct report *peers_after(
 /* Returns true if every member has a current report. */
 bool peers_all_reporting(const struct peers *peers, struct moment now);
 
-/* Returns true if every member has reported its release, and none is 0.1.0,
- * which refuses packets that are longer than it expects. */
+/*
+ * Returns true if packets may carry fields that were added after GaussHA 0.1.0:
+ * every member has reported its version, and none runs 0.1.0, which refuses
+ * longer packets than it expects.
+ */
 bool peers_accept_more(const struct peers *peers);
 
-/* Returns the node's name; "node 3" until it has reported. Valid until the
- * fourth call after it. */
+/*
+ * Returns the node's name, or a text like "node 3" until the node has reported.
+ * Such a text is in one of four static buffers, which are used in turn.
+ */
 const char *peers_name(const struct peers *peers, uint32_t node);
 
 const char *peers_presence_text(enum peers_presence presence);
@@ -106,8 +122,8 @@ bool peers_have_locked_primary(const struct peers *peers, struct moment now);
 
 /*
  * Returns true if this standby has been behind the primary for some seconds
- * without receiving WAL. Its stream may still look open, because a connection
- * outlasts a cut link for long.
+ * without receiving WAL. Its stream may still look open, because a TCP
+ * connection survives long after the link was cut.
  */
 bool peers_is_cut_off(
     const struct peers *peers, uint32_t node, struct moment now);
@@ -119,12 +135,17 @@ bool peers_is_cut_off(
 bool peers_is_near(
     const struct peers *peers, const struct report *report, struct moment now);
 
-/* Returns the node whose database streams under this name, or NULL. */
+/*
+ * Returns the node whose database has this walsender's application_name, or
+ * NULL.
+ */
 const struct peer *peers_sender(
     const struct peers *peers, const struct sender *sender);
 
-/* Returns a function that maps a node's number to its name. Valid until the
- * next call. */
+/*
+ * Returns a function that maps a node id to the node's name in `peers`. The
+ * function is valid until the next call of peers_names().
+ */
 const char *(*peers_names(const struct peers *peers))(uint32_t node);
 
 #endif

@@ -16,11 +16,17 @@
 #include "keeper/services/group/report.h"
 #include "lib/moment.h"
 
-/* Returns the bits of service_state.ports for this state of the node's port. */
+/*
+ * Returns the bits of service_state.ports that say that a probe of `node` has
+ * found `state`.
+ */
 uint32_t port_results_bits(
     const struct peers *peers, uint32_t node, enum port_state state);
 
-/* Returns what the reporting node has found at the port of node `to`. */
+/*
+ * Returns the result of the probe that the sender of the report `from` has made
+ * of a port of the node `to`.
+ */
 enum port_state port_results_get(const struct peers *peers,
     const struct report *from, uint32_t to, enum port_kind kind);
 
@@ -33,7 +39,7 @@ bool port_results_is_unreachable(const struct peers *peers, uint32_t node,
     enum port_kind kind, struct moment now);
 
 /*
- * Like port_results_is_unreachable(), but only if the same kind of port is
+ * Like port_results_is_unreachable(), but true only if the same kind of port is
  * reachable on another node.
  */
 bool port_results_is_worse(const struct peers *peers, uint32_t node,

@@ -10,15 +10,25 @@
 #include "keeper/services/group/connection.h"
 #include "lib/why.h"
 
-/* Age of the last message from a node that was never heard. Longer than any
- * lease. */
-#define NEVER_MS  INT64_C(86400000)
-#define SILENT_MS 3000 /* the device sends several votes a second */
+/*
+ * The age that is reported for the last message of a node that has never sent
+ * one. It is longer than any lease.
+ */
+#define NEVER_MS INT64_C(86400000)
+/*
+ * The quorum device counts as silent after this time; it normally sends several
+ * votes a second.
+ */
+#define SILENT_MS 3000
 /*
  * A node that was frozen needs at most this long to read its queued messages.
  */
 #define QUEUED_MS 500
-#define GAP_MS    800 /* a keeper reports twice a second */
+/*
+ * A longer pause between another node's messages is a silence; a keeper reports
+ * twice a second.
+ */
+#define GAP_MS 800
 
 void
 qdevice_state_init(struct qdevice_state *qdevice_state, struct moment now)
@@ -64,10 +74,10 @@ qdevice_state_on_group(struct qdevice_state *qdevice_state,
 }
 
 /*
- * A node acts alone no earlier than a lease and a second after its last echo.
- * But its last message may have arrived late, by the time that corosync needs
- * to form a new ring, so alone_ms is only half of the lease, or half of a
- * pair's limit.
+ * Another node acts alone no earlier than a lease and a second after the last
+ * acknowledgement of a lease (echo). But its last message may have arrived here
+ * late, by the time that corosync needs to form a new ring. So alone_ms is only
+ * half of the lease, or half of a pair's limit.
  */
 void
 qdevice_state_on_lease(
@@ -83,8 +93,10 @@ qdevice_state_on_lease(
 }
 
 /*
- * Renews a pair's limit. A message after a silence may have been queued while
- * this node was frozen, so it counts only if more follow.
+ * Restarts the time for which this node of a pair may serve without contact,
+ * because a message from the other node has arrived. The first message after a
+ * silence may have been queued while this node was frozen, so it counts only if
+ * more follow.
  */
 static void
 extend_cover(struct qdevice_state *qdevice_state, struct moment now)
@@ -206,9 +218,9 @@ qdevice_state_fill_status(const struct qdevice_state *qdevice_state,
 }
 
 /*
- * The device ends this node's continuity (qdevice/decide_vote.h) when
- * received_ms reaches lease_ms. Raises received_ms so that this happens within
- * left_ms.
+ * The quorum device stops treating this node's record as up to date
+ * ("continuity", qdevice/decide_vote.h) when echo->received_ms reaches
+ * status->lease_ms. Raises received_ms so that this happens within left_ms.
  */
 static void
 end_continuity(
@@ -219,9 +231,9 @@ end_continuity(
 }
 
 /*
- * The members' leases may differ. Sets status->lease_ms to the longest, for
- * which the device must wait. Returns the shortest, after which the continuity
- * ends.
+ * The members' leases may differ in length. Sets status->lease_ms to the
+ * longest, because the quorum device must wait until every lease has expired.
+ * Returns the shortest, after which this node's record may be out of date.
  */
 static int64_t
 compare_leases(const struct lease *lease, struct qdevice *status)
@@ -338,8 +350,9 @@ confirm_off(struct qdevice_state *qdevice_state,
 }
 
 /*
- * Tells the administrator how long ago the node was last heard, and how long
- * ago it can have begun to act alone.
+ * Fills in the answer with the time since the node's last message, and the time
+ * since the node may have begun to act alone. Returns false if no message from
+ * it is known.
  */
 static bool
 fill_times(const struct qdevice_state *qdevice_state, uint32_t node,
@@ -405,7 +418,8 @@ qdevice_state_add_confirmed(
 		sizeof(qdevice_state->confirmed.nodes[0]));
 }
 
-#define FOREIGN_VALID_MS 3000 /* lifetime of the device's report */
+/* How long the device's report of a foreign host stays valid. */
+#define FOREIGN_VALID_MS 3000
 
 void
 qdevice_state_note_foreign(

@@ -5,9 +5,10 @@
  * vote.
  *
  * The device needs to know when nodes last acknowledged each other's leases.
- * The keeper estimates that from all messages, on the safe side: a received
- * message counts only while the view is active, and this node is assumed to
- * have acknowledged another's lease for as long as that node was in the group.
+ * The keeper estimates those times on the safe side. Any message from another
+ * node counts as its acknowledgement, but only while the view is active. This
+ * node is assumed to have acknowledged another's lease for as long as that node
+ * was in the group.
  */
 #ifndef KEEPER_SERVICES_GROUP_QDEVICE_STATE_H
 #define KEEPER_SERVICES_GROUP_QDEVICE_STATE_H
@@ -26,10 +27,12 @@ struct why;
 /* The last contact with another node. */
 struct qdevice_state_node {
 	uint32_t node;
-	bool is_here;              /* in the group */
-	bool has_received;         /* in an active view */
-	struct moment received_at; /* of its last message, if has_received */
-	struct moment here;        /* when it was last in the group */
+	bool is_here; /* its keeper is in the process group */
+	/* A message from it has arrived during an active view. */
+	bool has_received;
+	/* When its last message arrived, if has_received. */
+	struct moment received_at;
+	struct moment here; /* when it was last in the group */
 };
 
 /* The nodes that an administrator has confirmed to be off. */
@@ -44,18 +47,22 @@ struct qdevice_state {
 	struct ring ring;
 	int64_t lease_ms;
 	/*
-	 * In a pair: how long this node may serve after it was last covered
-	 * (fencing/lease_pair.h), and when that was.
+	 * In a cluster of two nodes: how long this node may serve after it last
+	 * knew that the other node cannot take over, and when it last knew that
+	 * (fencing/lease_pair.h).
 	 */
 	int64_t limit_ms;
 	struct moment covered;
 	/*
-	 * When the other node's last message arrived, and its first after a
-	 * silence.
+	 * received: when the other node's last message arrived. resumed: when
+	 * its first message after the last silence arrived.
 	 */
 	struct moment received, resumed;
 	uint32_t self;
-	/* How soon after its last message another node can act alone. */
+	/*
+	 * The shortest time after its last message at which another node can
+	 * begin to act without this one.
+	 */
 	int64_t alone_ms;
 	unsigned nnodes;
 	struct qdevice_state_node nodes[PARTITION_NODES_MAX];
@@ -63,7 +70,10 @@ struct qdevice_state {
 	struct qdevice_vote vote;
 	struct moment voted_at; /* when the device last sent its vote */
 	struct qdevice_confirmed confirmed;
-	/* Another host answers ARP requests for this missing node; 0: none. */
+	/*
+	 * A missing node for whose address another host, foreign_host, answers
+	 * ARP requests; 0: none.
+	 */
 	uint32_t foreign_node;
 	char foreign_host[18];
 	struct moment foreign_noted_at;
@@ -73,7 +83,7 @@ void qdevice_state_init(struct qdevice_state *qdevice_state, struct moment now);
 void qdevice_state_on_group(struct qdevice_state *qdevice_state,
     const struct partition_group *group, struct moment now);
 
-/* Copies the times of the lease. */
+/* Copies this node's id and the lease's durations into qdevice_state. */
 void qdevice_state_on_lease(
     struct qdevice_state *qdevice_state, const struct lease *lease);
 
@@ -81,8 +91,10 @@ void qdevice_state_on_lease(
 void qdevice_state_on_message(struct qdevice_state *qdevice_state,
     uint32_t sender, const struct view_summary *view, struct moment now);
 
-/* Returns true if this vote is for another ring than the last one, or if the
- * permission to act on it has changed. */
+/*
+ * Stores the quorum device's vote. Returns true if it is for another ring than
+ * the previous vote, or if its permission to act (may_act) has changed.
+ */
 bool qdevice_state_on_vote(struct qdevice_state *qdevice_state,
     const struct qdevice_vote *vote, struct moment now);
 
@@ -90,8 +102,10 @@ bool qdevice_state_on_vote(struct qdevice_state *qdevice_state,
 bool qdevice_state_has_recent_vote(
     const struct qdevice_state *qdevice_state, struct moment now);
 
-/* Returns how many gateways answer the device, or zeros if the device is
- * silent. */
+/*
+ * Returns how many gateways are configured and how many answer the quorum
+ * device's pings, or zeros if the device has sent no vote recently.
+ */
 struct reach qdevice_state_reach(
     const struct qdevice_state *qdevice_state, struct moment now);
 
@@ -110,8 +124,11 @@ void qdevice_state_fill_status(const struct qdevice_state *qdevice_state,
     uint32_t self, const struct view_summary *view, struct moment now,
     struct qdevice *ret_status);
 
-/* Corrects the result of qdevice_state_fill_status() for the limits of a pair,
- * and for nodes with another tolerance. */
+/*
+ * Adjusts the result of qdevice_state_fill_status() for the time limit of a
+ * node in a pair (fencing/lease_pair.h), and for nodes whose leases have
+ * another length because they tolerate other stalls.
+ */
 void qdevice_state_apply_limits(struct qdevice_state *qdevice_state,
     const struct lease *lease, const struct lease_evidence *evidence,
     struct moment now, struct qdevice *status);
@@ -129,7 +146,10 @@ bool qdevice_state_confirm_off(const struct request *request, uint32_t node,
     struct qdevice_state *qdevice_state, struct moment now,
     struct answer *ret_answer);
 
-/* Adds the confirmed nodes to the reply to the quorum device. */
+/*
+ * Adds the nodes that an administrator has confirmed to be off to the keeper's
+ * reply to the quorum device.
+ */
 void qdevice_state_add_confirmed(
     const struct qdevice_state *qdevice_state, struct qdevice *ret_status);
 
@@ -139,13 +159,17 @@ void qdevice_state_add_confirmed(
  */
 
 /*
- * Stores that report. text has the node's id and the host's hardware address,
- * or is "" if there is no such host.
+ * Stores the quorum device's report that another host answers ARP requests for
+ * a missing node. `text` has the node's id and the host's hardware address, or
+ * is "" if there is no such host.
  */
 void qdevice_state_note_foreign(
     struct qdevice_state *qdevice_state, const char *text, struct moment now);
 
-/* Sets ret_why to a sentence about that host, or to "" if there is none. */
+/*
+ * Sets ret_why to a sentence about the host that answers ARP requests for a
+ * missing node, or to "" if there is none.
+ */
 void qdevice_state_why_foreign(
     const struct keeper *keeper, struct moment now, struct why *ret_why);
 

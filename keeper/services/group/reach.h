@@ -3,8 +3,9 @@
  * reach.h - compares how many gateways two nodes reach.
  *
  * A node that clients cannot reach is a bad primary. The quorum device provides
- * the numbers, also in clusters with an odd number of nodes. They are only
- * compared, so a gateway that is down for all nodes changes nothing.
+ * the numbers, also in clusters with an odd number of nodes. The numbers are
+ * only compared between nodes, so a gateway that is down for all nodes changes
+ * nothing.
  */
 #ifndef KEEPER_SERVICES_GROUP_REACH_H
 #define KEEPER_SERVICES_GROUP_REACH_H

@@ -118,8 +118,11 @@ get_number(struct notice_reader *in, uint64_t max)
 	return in->ok ? number : 0;
 }
 
-/* A server with a small track_activity_query_size cuts these tokens off. The
- * notice then counts as one of format 1. */
+/*
+ * Parses the tokens that format 2 has added. A server with a small
+ * track_activity_query_size cuts them off; the notice then counts as one of
+ * format 1.
+ */
 static void
 get_format_2(struct notice_reader in, struct region_notice *notice)
 {
@@ -200,8 +203,9 @@ region_notice_get(const char *text, struct region_notice *ret_notice)
 
 #define QUESTION_MS 1000
 /*
- * How long a question stays valid. A keeper whose own reads time out posts only
- * every 2 s, and needs two posts to answer.
+ * How long a reader accepts a notice that repeats its nonce. A keeper whose own
+ * reads time out posts its notice only every 2 s, and needs two posts to repeat
+ * a nonce.
  */
 #define ANSWER_MS 10000
 
@@ -290,7 +294,10 @@ region_signature_ask(
 		questions->numbers[i] = questions->numbers[i - 1];
 		questions->chosen_at[i] = questions->chosen_at[i - 1];
 	}
-	/* A number in a notice has 63 bits, and 0 is no question. */
+	/*
+	 * A number in a notice has at most 63 bits, and 0 means that there is
+	 * no nonce.
+	 */
 	questions->numbers[0] = random >> 1 | 1;
 	questions->chosen_at[0] = now;
 }

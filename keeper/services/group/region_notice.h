@@ -19,7 +19,10 @@
 #include "lib/sha256.h"
 #include "lib/why.h"
 
-/* Each region has at least two nodes. */
+/*
+ * The most readers that a notice can have: all hosts but those of its own
+ * region, which has at least two.
+ */
 #define REGION_ANSWERS_MAX (REGIONS_HOSTS_MAX - 2)
 
 /*
@@ -33,16 +36,27 @@ struct region_answers {
 
 struct region_notice {
 	char name[REGIONS_NAME_MAX];
-	struct region region; /* without its leader */
-	bool is_leaving;      /* a planned switch has begun */
+	/* The region's state; region.leader is not sent. */
+	struct region region;
+	bool is_leaving;     /* a planned switch has begun */
 	bool is_taking_over; /* a takeover is requested, but not recorded yet */
-	bool is_unconfirmed; /* it leads, but waits; never set by 0.5.0 */
-	bool is_paused;      /* it would not promote a node */
-	/* Ready for a switch: its cascades stream from the primary. */
+	/*
+	 * The region leads, but waits to learn that the other has not taken
+	 * over. GaussHA 0.5.0 never sets this.
+	 */
+	bool is_unconfirmed;
+	bool is_paused; /* the region's promotions are paused */
+	/*
+	 * The region is ready for a planned switch: its formerly cascaded
+	 * standbys stream directly from the primary.
+	 */
 	bool is_ready;
 	unsigned nnodes, nstreaming;
-	/* The primary, or the leader of a region that does not lead; "" if it
-	 * does not answer. */
+	/*
+	 * The name and address of the region's primary or, if the region
+	 * follows, of the node that streams from the other region; "" if that
+	 * server does not answer.
+	 */
 	char head[REPORT_NAME_MAX], head_host[REPORT_NAME_MAX];
 	bool head_streams;
 	struct position position; /* of the head */
@@ -50,8 +64,9 @@ struct region_notice {
 	unsigned nnames;
 	uint32_t names[REGIONS_HOSTS_MAX];
 
-	bool has_format_2;        /* otherwise the fields below are zero */
-	enum access_proof filter; /* of all its nodes */
+	bool has_format_2; /* otherwise the fields below are zero */
+	/* The state of the packet filter on all nodes of the region. */
+	enum access_proof filter;
 	bool all_verify; /* each of its nodes has verified a signed notice */
 	struct region_answers answers;
 	/* wal_limit_least_capacity_mb(); 0: not known. */
@@ -63,7 +78,10 @@ struct region_notice {
 void region_notice_put(
     const struct region_notice *notice, char ret_text[WHY_MAX]);
 
-/* Ignores further tokens, which a later release may add. */
+/*
+ * Parses a notice; returns false if it is invalid. Ignores further tokens at
+ * its end, which a later GaussHA version may add.
+ */
 bool region_notice_get(const char *text, struct region_notice *ret_notice);
 
 /* Reads up to max numbers that are separated by spaces. */
@@ -73,7 +91,7 @@ void region_notice_get_answers(
 /* Returns true if a node of the notice's region has this application_name. */
 bool region_notice_names(const struct region_notice *notice, const char *name);
 
-/* Ignores case, as openGauss does. */
+/* Returns the hash of an application_name. Ignores case, as openGauss does. */
 uint32_t region_notice_hash(const char *application_name);
 
 /*
@@ -81,33 +99,40 @@ uint32_t region_notice_hash(const char *application_name);
  * and is recent.
  *
  * The last token of a signed notice is an HMAC-SHA256 of the tokens before it,
- * and of the address and port of the server on which it is posted. So it is
- * valid for no other node, region or database. It is recent if it repeats a
- * nonce, called the question, that its reader has chosen within the last
- * seconds. No clocks are compared.
+ * and of the address and port of the server on which it is posted. So the
+ * signature is valid for no other node, region or database. A notice is recent
+ * if it repeats a nonce, called the question, that its reader has chosen within
+ * the last seconds. No clocks are compared.
  */
 
 #define REGION_QUESTIONS 12
 
 enum region_signature {
 	REGION_SIGNATURE_NONE,
-	REGION_SIGNATURE_WRONG, /* or the reader has no key */
+	/* The signature is wrong, or the reader has no key. */
+	REGION_SIGNATURE_WRONG,
 	REGION_SIGNATURE_VALID,
 };
 
-/* A reader's latest questions, the newest first. Must be zeroed at first. */
+/*
+ * The latest nonces ("questions") that a reader of notices has chosen, the
+ * newest first. Initialize it with zeros.
+ */
 struct region_questions {
 	uint64_t numbers[REGION_QUESTIONS];
 	struct moment chosen_at[REGION_QUESTIONS];
-	struct moment answered; /* when the last answered one was chosen */
+	/* When the newest nonce that a notice has repeated was chosen. */
+	struct moment answered;
 };
 
 /* Derives the key from the content of the key file. */
 bool region_signature_key(
     const void *secret, size_t nsecret, uint8_t ret_key[SHA256_BYTES]);
 
-/* Appends the signature. Returns false and leaves the text as it is if that
- * does not fit, or if OpenSSL fails. */
+/*
+ * Appends the signature. Returns false and leaves the text as it is if the
+ * signature does not fit, or if OpenSSL fails.
+ */
 bool region_signature_add(char text[WHY_MAX], const uint8_t key[SHA256_BYTES],
     const char *host, unsigned port);
 
@@ -121,9 +146,11 @@ bool region_signature_needs_question(
 void region_signature_ask(
     struct region_questions *questions, uint64_t random, struct moment now);
 
-/* Returns true, and sets questions->answered, if a notice with a valid
- * signature answers a recent question that is not older than the last answered
- * one. */
+/*
+ * Returns true, and sets questions->answered, if the notice repeats one of this
+ * reader's recent nonces, and that nonce is not older than the last one that
+ * was repeated. The caller must have verified the notice's signature.
+ */
 bool region_signature_accept_answer(struct region_questions *questions,
     const struct region_notice *notice, struct moment now);
 

@@ -72,11 +72,17 @@ report_access_text(unsigned rules)
 	return rules <= 1 + LOCAL_ACCESS_OWNER ? texts[rules] : "";
 }
 
-/* The distance to another zone, and the addition for another city. */
+/*
+ * The distance of a node in another zone than the primary's, and what is added
+ * if that zone is in another city.
+ */
 
 #define OTHER_ZONE 10
 #define OTHER_CITY 20
-/* Among zones with the same distance the first is preferred. */
+/*
+ * A zone's position in the parameter `zones`, up to this value, is added to the
+ * distance, so that an earlier zone is preferred.
+ */
 #define ORDER_MAX 9
 
 unsigned

@@ -33,7 +33,10 @@
 struct promotion_obstacles {
 	/* The session that blocks the standby's replay. */
 	char reader[176];
-	/* Why the standby has failed to refuse its primary. */
+	/*
+	 * Why the standby has failed to disconnect from the old primary for a
+	 * promotion.
+	 */
 	char refusal[160];
 	/* Why the keeper has not granted the agent's promotion yet. */
 	char request[384];
@@ -52,8 +55,9 @@ struct location {
 };
 
 /*
- * The distance from home is deducted from the promotion score. It is 0 in the
- * same zone, and always below LOCATION_DISTANCE_MAX.
+ * report_location_distance() rates how far a node is from `home`, the primary's
+ * location. The result is deducted from the node's promotion score. It is 0 in
+ * the same zone, and always below LOCATION_DISTANCE_MAX.
  */
 #define LOCATION_DISTANCE_MAX 64
 unsigned report_location_distance(
@@ -63,7 +67,10 @@ unsigned report_location_distance(
 bool report_location_is_remote(
     const struct location *home, const struct location *location);
 
-/* Why a primary's commits wait. A later release may send higher values. */
+/*
+ * Why a primary's commits wait. A later GaussHA version may send values that
+ * are not listed here.
+ */
 enum wait_cause {
 	WAIT_NONE,
 	/* synchronous_standby_names matches no standby, on purpose. */
@@ -88,11 +95,18 @@ enum port_state {
  */
 struct service_state {
 	unsigned client_port; /* 0: the server does not answer */
-	/* This node's probes of the other nodes: port_watch.h. */
+	/*
+	 * The results of this node's probes of the other nodes' ports:
+	 * port_results.h.
+	 */
 	uint32_t ports[PORT_KINDS];
 	unsigned cause; /* enum wait_cause */
 	uint32_t waited_s;
-	unsigned nneeded, nstreaming; /* standbys, for WAIT_TOO_FEW */
+	/*
+	 * For WAIT_TOO_FEW: how many synchronous standbys are needed, and how
+	 * many stream.
+	 */
+	unsigned nneeded, nstreaming;
 	/*
 	 * The node gives up the primary role because its commits wait, or has
 	 * done so and has not streamed since: commit_watch.h.
@@ -105,11 +119,12 @@ struct service_state {
 
 /* What resets the node if its keeper hangs. */
 enum watchdog_state {
-	WATCHDOG_SOFT,                /* nothing: lease=soft */
-	WATCHDOG_RESTS,               /* the watchdog, when it is armed */
-	WATCHDOG_ARMED,               /* the watchdog */
-	WATCHDOG_MISSING,             /* nothing, though lease=watchdog */
-	WATCHDOG_UNKNOWN = UINT8_MAX, /* a value of a later release */
+	WATCHDOG_SOFT,    /* nothing: lease=soft */
+	WATCHDOG_RESTS,   /* the watchdog, which is not armed at present */
+	WATCHDOG_ARMED,   /* the watchdog, which is armed */
+	WATCHDOG_MISSING, /* nothing: lease=watchdog, but no device works */
+	/* A value that only a later GaussHA version knows. */
+	WATCHDOG_UNKNOWN = UINT8_MAX,
 };
 
 /* A standby as its primary sees it. */
@@ -121,8 +136,9 @@ struct report_sender {
 };
 
 /*
- * How many of this view's requests to refuse the old primary this node had
- * processed, successfully or not, before it made the observation in its report.
+ * How many of the candidates' requests to refuse the old primary this node had
+ * processed in the given view, successfully or not, before it observed the
+ * state in its report.
  */
 struct report_heeded {
 	uint64_t view;
@@ -149,19 +165,28 @@ struct symptoms {
 	char log_line[LOG_EXCERPT_MAX];
 };
 
-/* The node's trouble, and the tests that it has passed: stop_watch.h. A later
- * release may send higher numbers. */
+/*
+ * The node's trouble (a reason to stop a primary), and when its disks and
+ * logins last passed a test: stop_watch.h. A later GaussHA version may send
+ * unknown values in kind and verdict.
+ */
 struct report_trouble {
 	unsigned kind;    /* enum trouble_kind */
-	bool is_primary;  /* it has that trouble as the primary */
+	bool is_primary;  /* the node is the primary, and has that trouble */
 	unsigned verdict; /* enum stop_verdict */
-	/* It has lately been stopped for the primary's trouble. */
+	/*
+	 * This node has given up the primary role too often for the kind of
+	 * trouble that the primary has now, or had a moment ago.
+	 */
 	bool is_spent;
-	/* Seconds between its tests of the disks; 0: unknown. */
+	/*
+	 * The interval of the agent's monitors, which test the disks; 0:
+	 * unknown.
+	 */
 	unsigned monitor_s;
 	/*
-	 * Time since the last passed test of each kind began; 0: none was
-	 * passed.
+	 * The time since the start of the last successful test of the disks,
+	 * and of a login; 0: no test has succeeded.
 	 */
 	uint32_t disk_age_ms, login_age_ms;
 };
@@ -169,7 +194,8 @@ struct report_trouble {
 /* Why the node's last rebuild has failed or was not permitted. */
 struct rebuild_error {
 	unsigned number; /* changes with each error */
-	char text[320];  /* "": none since the last order */
+	/* "": no error since a restart or rebuild was last ordered. */
+	char text[320];
 };
 
 struct report {
@@ -179,22 +205,32 @@ struct report {
 	char application_name[REPORT_NAME_MAX];
 	char zone[REPORT_NAME_MAX];
 	struct location location;
-	char version[16];  /* the keeper's */
-	bool has_database; /* an agent has registered one */
-	bool running;      /* its postmaster runs */
-	bool died;         /* its server failed within the last 30 s */
-	/* Number of this failed primary's restart on its own node
-	 * (restart_in_place.h); 0: none. */
+	char version[16]; /* the keeper's GaussHA version */
+	/* An agent has registered the database on this node. */
+	bool has_database;
+	bool running; /* its postmaster runs */
+	bool died;    /* its server failed within the last 30 s */
+	/*
+	 * While this node's failed primary is being restarted on the same node,
+	 * the number of that restart (restart_in_place.h); otherwise 0.
+	 */
 	unsigned reviving;
-	/* Number of the restart in place on another node for which this one has
-	 * removed its promotion score; 0: none. */
+	/*
+	 * The value of `reviving` of another node, for whose restart in place
+	 * this node has removed its own promotion score; 0: none.
+	 */
 	unsigned yields;
 	bool sick; /* it has a fault that no restart repairs */
-	/* Pacemaker is detecting its role anew: agent_reload.h. */
+	/*
+	 * Pacemaker is detecting the role of this node's database anew:
+	 * agent_reload.h.
+	 */
 	bool relearning;
 	struct reach reach; /* the gateways that the node reaches */
-	bool leased; /* the node holds the lease, which only a primary or an
-			address needs */
+	/*
+	 * The node holds the lease, which only a primary or a virtual IP needs.
+	 */
+	bool leased;
 	enum watchdog_state watchdog;
 	/* The server answered the last observation. The fields below are from
 	 * that answer. */
@@ -207,22 +243,30 @@ struct report {
 	struct lsn lsn; /* 0: not known */
 	bool receiving, replayed_all;
 	char upstream[REPORT_NAME_MAX]; /* "" for none */
-	/* The address from which standbys stream if it is the primary; "" if
-	 * unknown. */
+	/*
+	 * The address from which standbys would stream if this node were the
+	 * primary; "" if unknown.
+	 */
 	char ha_host[REPORT_NAME_MAX];
 	unsigned ha_port;
 	bool cascaded;
 	bool building;
 	bool wants_build; /* a rebuild is needed or ordered */
 	int percent;      /* of the build; -1: not known */
-	/* It refuses its primary; lsn was read after the refusal. */
+	/*
+	 * The standby has disconnected from the old primary for a promotion,
+	 * and lsn was read after that.
+	 */
 	bool refusing;
 	struct report_heeded heeded;
-	bool has_grant;    /* a grant that may still lead to a primary */
+	/* The node has a grant that may still make it primary. */
+	bool has_grant;
 	unsigned nsenders; /* of a primary */
 	struct report_sender senders[REPORT_SENDERS_MAX];
 
-	/* Since 0.3.0; sent if every keeper accepts it (peers_accept_more()).
+	/*
+	 * The fields from here on are valid. They exist since 0.3.0, and are
+	 * sent only if every keeper accepts them (peers_accept_more()).
 	 */
 	bool has_more;
 	unsigned preferences; /* enum preference */
@@ -230,22 +274,32 @@ struct report {
 	int64_t began;        /* start of its server, in microseconds */
 	struct survey survey;
 	bool knows_electors; /* since 0.4.0: electors.h */
-	/* Committed rows may not be visible there yet: hot_standby.h;
-	 * since 0.4.2. */
+	/*
+	 * Committed rows may not be visible on this server yet: hot_standby.h;
+	 * since 0.4.2.
+	 */
 	bool is_inconsistent;
-	/* A request for surveys by all keepers: a changed value, other than 0,
-	 * starts them at once; since 0.5.0. */
+	/*
+	 * When this number changes to a value other than 0, all keepers survey
+	 * their databases at once (gauss/survey.h); since 0.5.0.
+	 */
 	unsigned survey_request;
 	struct access_state access; /* since 0.5.0 */
 	struct report_drain drain;  /* since 0.5.0 */
 	/*
-	 * The parameter max_lag_bytes, 0 if it is not set. If it is set, a
-	 * primary also sends the time since it read lsn. Since 0.5.0.
+	 * max_lag_bytes is the resource's parameter, 0 if it is not set. If it
+	 * is set, a primary also sends lsn_age_ms, the time since its keeper
+	 * read lsn. Since 0.5.0.
 	 */
 	uint32_t max_lag_bytes, lsn_age_ms;
-	unsigned region;         /* since 0.5.0: enum report_region */
-	struct lsn acknowledged; /* this and the rest since 0.6.0: own_data.h */
-	unsigned held;           /* enum content */
+	unsigned region; /* since 0.5.0: enum report_region */
+	/*
+	 * The position up to which this node's WAL is known to be acknowledged:
+	 * own_data.h. This and the next fields exist since 0.6.0.
+	 */
+	struct lsn acknowledged;
+	/* enum content, if the rebuild of the data is held back; else 0. */
+	unsigned held;
 	struct lost_wal lost;
 	bool ran_alone;
 	struct service_state service;
@@ -261,35 +315,44 @@ struct report {
 	struct report_trouble trouble; /* since 0.8.0 */
 	bool examines_files;           /* since 0.8.0: file_watch.h */
 	struct examined_files files;
-	uint32_t wanted_source; /* the node from which it is about to copy */
+	/* The node from which this standby is about to be rebuilt. */
+	uint32_t wanted_source;
 	struct rebuild_error rebuild_error;
 };
 
-/* Also true for a server in a mode that acknowledges commits like a primary. */
+/*
+ * True if the server runs as a primary, or in a mode that can act as one
+ * (normal or pending).
+ */
 bool report_is_primary(const struct report *report);
 
-/* Returns true if it is a primary that commits, but does not answer. */
+/*
+ * Returns true if the node's primary still commits for clients, but does not
+ * answer its keeper's queries.
+ */
 bool report_is_locked_primary(const struct report *report);
 
-/* Returns true if its data is useless until it is rebuilt. */
+/* Returns true if the node's data is useless until it is rebuilt. */
 bool report_must_be_built(const struct report *report);
 /*
- * Returns true if the node cannot acknowledge commits, because it is stopped,
- * its data is held, or the server itself needs a rebuild.
+ * Returns true if the node cannot acknowledge commits: its server is stopped,
+ * or reports that it needs a rebuild, or the rebuild of its data is held back.
  */
 bool report_is_stranded(const struct report *report);
 
-/* Returns true if the end of its WAL is known. */
+/* Returns true if the report has the end of the node's WAL. */
 bool report_has_position(const struct report *report);
 
-/* Returns the state as a word for people and programs. */
+/* Returns the text for the watchdog's state in the status. */
 const char *report_watchdog_text(enum watchdog_state guard);
 
 /* Returns the value of local_access for access_state.rules, or "" if that is
  * not known. */
 const char *report_access_text(unsigned rules);
 
-/* Returns the data that the report describes. */
+/*
+ * Returns the reporting node's id, together with the incarnation of its data.
+ */
 struct member report_data(const struct report *report);
 
 #endif

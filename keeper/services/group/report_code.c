@@ -237,8 +237,8 @@ static const struct field last_fields[] = {
 };
 
 /*
- * Releases before 0.5.0 send this number of settings; later ones send more if
- * they are known.
+ * A report has the fingerprints of at least this many settings, as in GaussHA
+ * versions before 0.5.0. Further ones are sent if they are known.
  */
 #define SETTINGS_LEAST 10
 
@@ -254,7 +254,10 @@ put_settings(struct wire_out *out, const struct fingerprint *fingerprint)
 		wire_put(out, fingerprint->settings[i], 4);
 }
 
-/* A later release may send more settings than this one knows. */
+/*
+ * A later GaussHA version may send the fingerprints of more settings than this
+ * one knows; those are skipped.
+ */
 static void
 get_settings(struct wire_in *in, struct fingerprint *fingerprint)
 {

@@ -17,7 +17,10 @@ struct report;
 struct wire_in;
 struct wire_out;
 
-/* Adds a WAL position, or "" if it is unknown. */
+/*
+ * Adds a WAL position to the open JSON object, as "" if the position is
+ * unknown.
+ */
 void report_code_print_position(
     struct json *json, const char *name, struct lsn lsn);
 

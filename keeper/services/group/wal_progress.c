@@ -11,7 +11,10 @@ wal_rate_note(struct wal_rate *rate, struct lsn end, struct moment now)
 
 	if (end.bytes == 0)
 		return;
-	/* A rebuild can move the end backwards. */
+	/*
+	 * Start anew if the end of the WAL has moved backwards, as after a
+	 * rebuild.
+	 */
 	if (rate->last.end.bytes == 0 || end.bytes < rate->last.end.bytes)
 		rate->first = rate->middle = sample;
 	if (moment_between_ms(rate->middle.at, now) >= HALF_MS) {
@@ -32,20 +35,27 @@ wal_rate_get(const struct wal_rate *rate)
 	       (uint64_t)(ms / 1000);
 }
 
-/* A speed is measured over at least MEASURED_MS. Beyond WINDOW_MS, the earlier
- * work loses half of its weight. */
+/*
+ * The speed of replay is measured over at least MEASURED_MS. Once the
+ * measurement covers WINDOW_MS, the earlier part loses half of its weight.
+ */
 #define MEASURED_MS 2000
 #define WINDOW_MS   20000
-/* A standby is late from this delay on, and until it has been below it for
- * RECOVERED_MS. */
+/*
+ * A standby counts as late once its replay would need LATE_MS, and until that
+ * estimate has been lower for RECOVERED_MS.
+ */
 #define LATE_MS      1000
 #define RECOVERED_MS 5000
 /*
- * Replay counts as stalled after this time, by which a reader that blocks it
- * has been identified.
+ * Replay counts as stalled if it has not advanced for this long. If a query
+ * blocks it, the keeper has identified that query by then.
  */
 #define STALLED_MS 30000
-/* A promotion releases a held replay, so only a large backlog makes it late. */
+/*
+ * A standby whose replay is paused or blocked counts as late only with this
+ * much WAL to replay, because a promotion resumes the replay.
+ */
 #define HELD_BYTES (UINT64_C(64) << 20)
 
 uint64_t
@@ -57,8 +67,9 @@ wal_replay_backlog(const struct replay_progress *progress)
 }
 
 /*
- * Returns true if replay had WAL to work on all the time. Otherwise its
- * progress shows the speed of the primary, not its own.
+ * Returns true if replay had WAL to work on all the time since the last sample.
+ * Otherwise its progress shows how fast the primary writes, not how fast the
+ * standby can replay.
  */
 static bool
 was_busy(

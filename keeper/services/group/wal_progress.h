@@ -25,7 +25,10 @@ struct wal_rate {
 
 void wal_rate_note(struct wal_rate *rate, struct lsn end, struct moment now);
 
-/* Returns bytes a second, or 0 if the time is too short to tell. */
+/*
+ * Returns the growth of the WAL in bytes a second, or 0 if it has not been
+ * measured for long enough.
+ */
 uint64_t wal_rate_get(const struct wal_rate *rate);
 
 /*
@@ -33,37 +36,43 @@ uint64_t wal_rate_get(const struct wal_rate *rate);
  * that it has received. A promotion has to wait for that.
  */
 
-/* The delay of a late replay whose speed or end is not known. */
+/*
+ * The value of delay_ms if a standby's replay is behind, but its speed or the
+ * end of its WAL is not known.
+ */
 #define REPLAY_UNKNOWN_MS INT32_MAX
 
 struct replay_sample {
 	struct lsn replayed;
-	struct lsn end; /* of its WAL; 0: the server does not report it */
-	bool is_held;   /* replay is paused, or blocked by a reader */
+	/* The end of the standby's WAL; 0: the server does not report it. */
+	struct lsn end;
+	bool is_held; /* replay is paused, or blocked by a reader */
 };
 
 struct replay_progress {
 	struct lsn replayed, end; /* the last ones that were reported */
 	/*
-	 * When replay last advanced, was idle or was held, and the end of the
-	 * WAL at that time.
+	 * When replay last advanced, had nothing to do, or was paused or
+	 * blocked; and the end of the WAL at that time.
 	 */
 	struct moment moved_at;
 	struct lsn end_then;
 	/*
-	 * The bytes and the time of recent replay, since it last ran out of
-	 * WAL.
+	 * How many bytes were replayed in how much time, since replay last ran
+	 * out of WAL. Their quotient is the speed of replay.
 	 */
 	uint64_t busy_bytes;
 	int64_t busy_ms;
-	struct moment late_at; /* when it was last found late */
+	/* When the estimated delay was last at least LATE_MS. */
+	struct moment late_at;
 	/*
-	 * The estimated time to replay the backlog if the standby is late,
-	 * otherwise 0. It stays late for some seconds, so that rules and scores
-	 * change rarely.
+	 * The estimated time to replay the received WAL if that is a second or
+	 * more (the standby is "late"), otherwise 0. It stays above 0 for some
+	 * seconds afterwards, so that rules and promotion scores change rarely.
 	 */
 	int64_t delay_ms;
-	bool advances; /* it is busy, and has advanced lately */
+	/* Replay has WAL to work on, and has advanced recently. */
+	bool advances;
 };
 
 void wal_replay_note(struct replay_progress *progress,

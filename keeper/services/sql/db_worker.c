@@ -21,8 +21,9 @@
 #include "lib/worker.h"
 
 /*
- * The keeper checks the answers of the database worker. It runs as root and
- * must not trust them, because the worker runs as the database's owner.
+ * The next functions validate the answers of the database worker. The keeper
+ * runs as root and must not trust them, because the worker runs as the
+ * database's owner.
  */
 
 static void
@@ -122,8 +123,9 @@ check_unread(struct unread_clients *unread)
 
 /*
  * Returns false if the answer is invalid. Otherwise all texts are terminated,
- * all counts are within their arrays, and enumerators of another release read
- * as unknown. size is the number of bytes received.
+ * all counts are within their arrays, and enum values that this GaussHA version
+ * does not know are replaced by "unknown". size is the number of bytes
+ * received.
  */
 static bool
 check_answer(struct db_worker_answer *answer, size_t size)
@@ -132,8 +134,10 @@ check_answer(struct db_worker_answer *answer, size_t size)
 	    answer->operation > DB_WORKER_REGION_READ ||
 	    answer->outcome > DB_WORKER_FAILED || answer->pid < 0)
 		return false;
-	/* An answer without a survey, or from a worker of an earlier release,
-	 * is shorter: set the rest to zero. */
+	/*
+	 * An answer without a survey, or from a worker of an older GaussHA
+	 * version, is shorter: set the rest to zero.
+	 */
 	memset((char *)answer + size, 0, sizeof(*answer) - size);
 	UNTRUSTED_END_TEXT(answer->why.text);
 	UNTRUSTED_END_TEXT(answer->notice);
@@ -154,8 +158,11 @@ check_answer(struct db_worker_answer *answer, size_t size)
 	return check_observation(&answer->seen);
 }
 
-/* A child is killed if it has not answered by this time after the deadline of a
- * request. An answer sent at the deadline is then still received. */
+/*
+ * A child is killed if it has not answered by this time after the deadline of a
+ * request. The margin lets an answer arrive that was sent right at the
+ * deadline.
+ */
 #define GRACE_MS 200
 
 #define PAUSE_MIN_MS 100
@@ -164,7 +171,7 @@ check_answer(struct db_worker_answer *answer, size_t size)
 /* Interval for checking whether a killed child is gone. */
 #define REAP_MS 20
 
-/* Result of db_worker_due() if nothing is pending. */
+/* If nothing is pending, db_worker_due() returns a time this far ahead. */
 #define LATER_MS 3600000
 
 static bool
@@ -206,8 +213,10 @@ start_or_pause(struct db_worker *worker, struct moment now)
 	worker->restart = moment_after(now, worker->pause_ms);
 }
 
-/* Returns true if the killed child has exited. The next one must wait for that:
- * if the old one hangs in the kernel, the new one would hang, too. */
+/*
+ * Returns true if the killed child has exited. The next child is not started
+ * before that: if the old one hangs in the kernel, the new one would hang, too.
+ */
 static bool
 is_reaped(struct db_worker *worker, struct moment now)
 {
@@ -263,7 +272,10 @@ await_end(pid_t pid)
 	close(fd.fd);
 }
 
-/* A process that hangs in the kernel outlives SIGKILL; init reaps it later. */
+/*
+ * Waits only briefly for the child's exit. A process that hangs in the kernel
+ * outlives SIGKILL; init reaps it later.
+ */
 void
 db_worker_stop(struct db_worker *worker)
 {
@@ -328,7 +340,10 @@ db_worker_send(struct db_worker *worker,
 	return copy.id;
 }
 
-/* An invalid answer is treated like a dead child. */
+/*
+ * Returns true if a valid answer was received. A child that sends an invalid
+ * one is killed and replaced.
+ */
 static bool
 receive_answer(struct db_worker *worker, struct moment now)
 {

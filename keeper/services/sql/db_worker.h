@@ -6,9 +6,9 @@
  * after the other. A server that hangs thus hangs the child and never the
  * keeper. Every request is answered exactly once: by the child, or with
  * DB_WORKER_UNANSWERED if the child died or missed the deadline. In that case
- * it is killed, and another one is started after a pause that doubles from 0.1
- * to 5 s. A request whose answer is not DB_WORKER_DONE may have been carried
- * out all the same, even later.
+ * the child is killed, and another one is started after a pause that doubles
+ * from 0.1 to 5 s. A request whose answer is not DB_WORKER_DONE may have been
+ * carried out all the same, even later.
  *
  * For one thread; allocates nothing.
  */
@@ -24,7 +24,7 @@
 
 #define DB_WORKER_PENDING_MAX 8
 
-/* Unanswered requests. */
+/* A request that the child has not answered yet. */
 struct db_worker_pending {
 	uint32_t id; /* 0: slot not in use */
 	enum db_worker_operation operation;
@@ -39,35 +39,45 @@ struct db_worker {
 	int socket_fd; /* -1: no child */
 	struct worker_exec child;
 	uint32_t last_id;
-	int64_t pause_ms; /* before the next start */
+	int64_t pause_ms; /* the pause before the next child is started */
 	unsigned nlost;   /* consecutive children that gave no answer */
 	/* When to check again whether a killed child has exited. */
 	struct moment reap;
 	struct moment restart; /* when to start the next child */
 	bool is_lost; /* the pending requests were sent to a dead child */
-	/* Time of the last answer, when the child began the next request. */
+	/*
+	 * When the child last answered, and thus began to work on the next
+	 * request.
+	 */
 	struct moment turn_at;
 	struct db_worker_pending pending[DB_WORKER_PENDING_MAX];
 	struct db_worker_answer answer; /* received last */
 };
 
-/* Starts the child. node is this node's name, which identifies its own
- * incarnations. Returns false with the reason if no database worker is
- * possible; a child that fails to start is no failure. */
+/*
+ * Starts the child. `node` is this node's name, by which the child recognizes
+ * an incarnation file that was written on this node. Returns false with the
+ * reason if the worker cannot be set up. A child that fails to start is no such
+ * failure; it is started again later.
+ */
 bool db_worker_start(struct db_worker *worker, const struct instance *instance,
     const char *node, struct moment now, struct why *why);
 
 /* Kills the child and drops all pending requests. */
 void db_worker_stop(struct db_worker *worker);
 
-/* Returns false if the worker was started for another instance or node.
- * Otherwise it takes over the port; the child determines that of the running
- * server by itself. */
+/*
+ * Returns false if the worker was started for another instance or node.
+ * Otherwise copies instance->port for later children; the present child finds
+ * the port of the running server by itself.
+ */
 bool db_worker_reuse(struct db_worker *worker, const struct instance *instance,
     const char *node);
 
-/* Polls readable when db_worker_receive() has an answer. Valid until
- * db_worker_stop(), also if the child is replaced. */
+/*
+ * Returns a descriptor that becomes readable when db_worker_receive() has an
+ * answer. It is valid until db_worker_stop(), even if the child is replaced.
+ */
 int db_worker_fd(const struct db_worker *worker);
 
 /* Sends a copy of the request and returns its id. Returns 0 if it was not sent,
@@ -76,9 +86,12 @@ int db_worker_fd(const struct db_worker *worker);
 uint32_t db_worker_send(struct db_worker *worker,
     const struct db_worker_request *request, struct moment now);
 
-/* Returns the next answer, valid until the next call, or NULL. Call it until it
- * returns NULL when db_worker_fd() is readable and when db_worker_due() has
- * come: it also enforces deadlines and restarts the child. */
+/*
+ * Returns the next answer, valid until the next call, or NULL. Call it
+ * repeatedly until it returns NULL, both when db_worker_fd() is readable and at
+ * the time db_worker_due(), because it also enforces deadlines and restarts the
+ * child.
+ */
 const struct db_worker_answer *db_worker_receive(
     struct db_worker *worker, struct moment now);
 

@@ -60,7 +60,8 @@ find_operation(enum db_worker_operation kind)
 	case DB_WORKER_REGION_READ:
 		return operation_region_read;
 	}
-	_exit(1); /* the keeper is of a later release */
+	/* An unknown operation: the keeper is of a later GaussHA version. */
+	_exit(1);
 }
 
 static void
@@ -86,8 +87,9 @@ run_operation(struct operation_context *context,
 }
 
 /*
- * Returns the size of the answer without its unused end, because a keeper of an
- * earlier release reads only the fields that it knows.
+ * Returns how many bytes of the answer to send. Unused fields at its end are
+ * left out, because a keeper of an older GaussHA version reads only the fields
+ * that it knows.
  */
 static size_t
 size_of_answer(const struct db_worker_request *request,

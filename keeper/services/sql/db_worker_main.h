@@ -15,9 +15,11 @@ struct db_worker_exec {
 
 #define DB_WORKER_EXEC_LEAST offsetof(struct db_worker_exec, nsilent)
 
-/* Changes to the owner of the data directory for good, closes all descriptors
- * but socket_fd, and carries out the requests that arrive there until the
- * socket is closed. Ends with its parent. */
+/*
+ * Switches irrevocably to the user that owns the data directory, closes all
+ * descriptors but socket_fd, and carries out the requests that arrive there
+ * until the socket is closed. The process ends when its parent does.
+ */
 void db_worker_main(const struct db_worker_exec *startup, int socket_fd)
     __attribute__((noreturn));
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * db_worker_request.h - the keeper's requests to its database worker, and the
- * answers: plain values of fixed size. The programs' releases may differ.
+ * answers: plain values of fixed size. During an upgrade, the two programs may
+ * be of different GaussHA versions.
  */
 #ifndef KEEPER_SERVICES_SQL_DB_WORKER_REQUEST_H
 #define KEEPER_SERVICES_SQL_DB_WORKER_REQUEST_H
@@ -20,7 +21,8 @@
 #include "lib/moment.h"
 #include "lib/why.h"
 
-#define DB_WORKER_NAMES_MAX 1025 /* ALTER SYSTEM takes 1024 bytes */
+/* ALTER SYSTEM accepts a value of at most 1024 bytes. */
+#define DB_WORKER_NAMES_MAX 1025
 #define DB_WORKER_HOST_MAX  64
 #define DB_WORKER_NODE_MAX  256
 #define DB_WORKER_PROBE_MS  2000
@@ -28,19 +30,27 @@
 #define DB_WORKER_NAMES_CLOSED SYNC_SETTINGS_NAMES_CLOSED
 
 enum db_worker_operation {
-	/* Finds the postmaster and a running build in files and /proc. The disk
-	 * with the data may hang, and must not hang the keeper. */
+	/*
+	 * Looks in files and /proc for the postmaster and for a running build.
+	 * The worker does this because the data's disk may hang, which must not
+	 * hang the keeper.
+	 */
 	DB_WORKER_FIND,
-	/* Observes and changes nothing. DONE also if the server does not
-	 * answer: that is the result. */
+	/*
+	 * Queries the server's state, and changes nothing. The outcome is
+	 * DB_WORKER_DONE even if the server does not answer; seen.run is then
+	 * 0.
+	 */
 	DB_WORKER_OBSERVE,
 	/* Makes a standby refuse its primary: it closes the stream, follows no
 	 * server from then on, also after a restart, and has replayed all it
 	 * received. Its position is read only after that was proven, and is in
 	 * the answer. Fails at once if the server is no standby. */
 	DB_WORKER_REFUSE,
-	DB_WORKER_FOLLOW,  /* follows only request->host and port */
-	DB_WORKER_RELEASE, /* selects a primary by itself again */
+	/* Makes a standby follow only request->host and port. */
+	DB_WORKER_FOLLOW,
+	/* Lets a standby select its primary by itself again. */
+	DB_WORKER_RELEASE,
 	/*
 	 * Sets synchronous_standby_names to request->names; done when an
 	 * existing session shows the value.
@@ -59,15 +69,20 @@ enum db_worker_operation {
 	DB_WORKER_RAISE_TERM,    /* gives a running primary request->term */
 	DB_WORKER_STOP_WRITES,   /* default_transaction_read_only := on */
 	DB_WORKER_RESUME_WRITES, /* default_transaction_read_only := off */
-	DB_WORKER_READDRESS,     /* request->names: "OLD NEW", or one of them */
+	/*
+	 * Changes a node's address in the settings. request->names is "OLD
+	 * NEW"; one of the two may be empty.
+	 */
+	DB_WORKER_READDRESS,
 	/* Archives a primary's WAL from request->position on. */
 	DB_WORKER_ARCHIVE,
 	DB_WORKER_LIMIT_WAL, /* sets max_size_for_xlog_prune */
-	DB_WORKER_DROP_SLOT, /* request->names: an unused physical slot */
+	DB_WORKER_DROP_SLOT, /* drops the unused physical slot request->names */
 	DB_WORKER_DRAIN,     /* stops new writes, counts older transactions */
 	DB_WORKER_END_DRAIN,
 	DB_WORKER_LIFT_CASCADE, /* makes a cascade standby an ordinary one */
-	DB_WORKER_REGION_ADMIT, /* these three: operation_region.c */
+	/* This and the next two: see operation_region.c. */
+	DB_WORKER_REGION_ADMIT,
 	DB_WORKER_REGION_POST,
 	DB_WORKER_REGION_READ,
 };
@@ -77,29 +92,42 @@ struct db_worker_request {
 	enum db_worker_operation operation;
 	struct moment deadline;
 	/*
-	 * OBSERVE: answer->since of an earlier answer, to find statements that
-	 * began before it. FIND: the pid of the watched postmaster.
+	 * For DB_WORKER_OBSERVE: the `since` of an earlier answer; statements
+	 * that began before that time are looked for. For DB_WORKER_FIND: the
+	 * pid of the postmaster that the keeper watches.
 	 */
 	int64_t since;
-	char names[DB_WORKER_NAMES_MAX]; /* NAME */
+	/* DB_WORKER_NAME: the new synchronous_standby_names. */
+	char names[DB_WORKER_NAMES_MAX];
 	/*
-	 * NAME: prove that the value is in effect. REFUSE and FOLLOW: resume a
-	 * paused replay, and end the readers that block replay. OBSERVE: test a
-	 * login on a standby.
+	 * For DB_WORKER_NAME: prove that the value is in force. For
+	 * DB_WORKER_REFUSE and _FOLLOW: resume a paused replay, and end the
+	 * queries that block replay. For DB_WORKER_OBSERVE: test a login on a
+	 * standby.
 	 */
 	bool prove;
-	bool from_nothing;             /* NAME, implies prove */
+	/*
+	 * DB_WORKER_NAME: commits did not wait for any standby so far, so test
+	 * that they do now. Implies prove.
+	 */
+	bool from_nothing;
 	char host[DB_WORKER_HOST_MAX]; /* FOLLOW: replconninfo's remotehost */
-	bool survey;                   /* OBSERVE: with a survey */
-	unsigned port;                 /* FOLLOW: its HA port */
+	/* DB_WORKER_OBSERVE: also make a survey (gauss/survey.h). */
+	bool survey;
+	unsigned port; /* DB_WORKER_FOLLOW: that host's replication port */
 	union {
 		uint64_t term;     /* RAISE_TERM */
 		uint64_t position; /* ARCHIVE */
 		uint64_t limit_kb; /* LIMIT_WAL */
-		int64_t probe_ms;  /* of DB_WORKER_NAME; 0: default */
 		/*
-		 * REGION_READ: the nonce; REGION_POST: not 0 returns the
-		 * readers' nonces.
+		 * DB_WORKER_NAME: the time limit for the test commit; 0:
+		 * default.
+		 */
+		int64_t probe_ms;
+		/*
+		 * For DB_WORKER_REGION_READ: the nonce that the other region's
+		 * next notice must repeat. For DB_WORKER_REGION_POST: any value
+		 * but 0 requests the nonces of the notice's readers.
 		 */
 		uint64_t question;
 		struct { /* REGION_ADMIT */
@@ -109,14 +137,19 @@ struct db_worker_request {
 };
 
 struct db_worker_observation {
-	/* Start of the server in microseconds; it identifies this run. 0: the
-	 * server did not answer, and only these are known: failure,
-	 * incarnation, and, if the session was denied, the role from its file.
+	/*
+	 * The server's start time in microseconds, which identifies this run of
+	 * the server. 0: the server did not answer. Then only `failure` and
+	 * `incarnation` are valid and, if the login was denied, the role from
+	 * the server's state file.
 	 */
 	int64_t run;
 	enum session_failure failure; /* why it did not answer */
 	struct server_state state;
-	/* The server that a standby follows; ANYBODY just after its start. */
+	/*
+	 * Which servers a standby may connect to; FOLLOWING_ANYBODY just after
+	 * its start.
+	 */
 	enum following following;
 	/*
 	 * The worker has proven in this run of the server that the standby
@@ -125,16 +158,24 @@ struct db_worker_observation {
 	 * server still refuses: send DB_WORKER_REFUSE again.
 	 */
 	bool is_refusing;
-	struct sync_settings sync_settings; /* names included */
-	/* A statement began before request->since, or that was 0. */
+	/* Includes synchronous_standby_names. */
+	struct sync_settings sync_settings;
+	/*
+	 * A statement that began before request->since is still running. Also
+	 * true if request->since was 0.
+	 */
 	bool is_statement_old;
 	unsigned nsenders; /* of a primary */
 	struct sender senders[SENDERS_MAX];
 	/*
-	 * 0: the data has none, or another node's; then send DB_WORKER_RENEW.
+	 * The id of the data directory's content. 0: the directory has no id,
+	 * or one from another node; the keeper then sends DB_WORKER_RENEW.
 	 */
 	uint64_t incarnation;
-	/* The address from which its standbys would stream; "" if unknown. */
+	/*
+	 * The address from which standbys would stream from this server; "" if
+	 * unknown.
+	 */
 	char ha_host[DB_WORKER_HOST_MAX];
 	unsigned ha_port;
 };
@@ -149,13 +190,20 @@ struct db_worker_answer {
 	uint32_t id;
 	enum db_worker_operation operation;
 	enum db_worker_outcome outcome;
-	struct why why; /* unless DONE; OBSERVE: why run is 0 */
-	/* OBSERVE; REFUSE: observed after the refusal. */
+	/*
+	 * The reason for a failure. For DB_WORKER_OBSERVE: why the server did
+	 * not answer.
+	 */
+	struct why why;
+	/*
+	 * The result of DB_WORKER_OBSERVE, or the state after a
+	 * DB_WORKER_REFUSE.
+	 */
 	struct db_worker_observation seen;
 	/*
-	 * NAME with prove: the server's clock in microseconds when all sessions
-	 * had the new value. OBSERVE: the pid of a session with an old
-	 * statement, or 0.
+	 * For DB_WORKER_NAME with prove: the server's clock in microseconds
+	 * when the reload had reached all sessions. For DB_WORKER_OBSERVE: the
+	 * pid of a session whose statement began before request->since, or 0.
 	 */
 	int64_t since;
 	union {
@@ -167,32 +215,42 @@ struct db_worker_answer {
 		/* A standby's replay position; since 0.7.0. */
 		struct lsn replayed;
 	};
-	/* NAME with from_nothing: a commit waited. OBSERVE: a login hangs. */
+	/*
+	 * For DB_WORKER_NAME with from_nothing: the test commit waited for a
+	 * standby. For DB_WORKER_OBSERVE: a login on the primary hangs.
+	 */
 	bool probe_waited;
 	bool has_resumed;     /* REFUSE, FOLLOW: a paused replay was resumed */
 	uint64_t incarnation; /* DB_WORKER_RENEW */
-	/* FIND: the postmaster, 0 if there is none or it has shut down.
-	 * is_building: the data is being built, or is incomplete. percent -1:
-	 * not known. */
+	/*
+	 * For DB_WORKER_FIND. pid is the postmaster's, or 0 if there is none or
+	 * it has shut down. is_building: the data is being built, or is
+	 * incomplete. percent is the build's progress, or -1 if unknown.
+	 */
 	pid_t pid;
 	bool is_building;
 	int percent;
-	struct survey survey;  /* OBSERVE, if requested */
-	int64_t ntransactions; /* DRAIN: still running, older than since */
-	char notice[WHY_MAX];  /* of the other region */
-	/* Since 0.6.0: readers that block replay, and those that this operation
-	 * has ended. */
+	struct survey survey; /* OBSERVE, if requested */
+	/* DB_WORKER_DRAIN: running transactions that began before `since`. */
+	int64_t ntransactions;
+	/* The other region's notice, or the nonces of our notice's readers. */
+	char notice[WHY_MAX];
+	/*
+	 * Since 0.6.0: sessions whose queries block replay, and the sessions
+	 * that this operation has ended for that reason.
+	 */
 	struct readers suspects, ended;
-	char fullest[DISK_USAGE_MOUNT_MAX]; /* with the survey */
-	struct survey_limits limits;        /* likewise; since 0.7.0 */
-	struct unread_clients unread;       /* since 0.7.0 */
-	struct login_result login;          /* OBSERVE; since 0.7.0 */
+	/* With a survey: the mount point of the fullest disk. */
+	char fullest[DISK_USAGE_MOUNT_MAX];
+	struct survey_limits limits;  /* with a survey; since 0.7.0 */
+	struct unread_clients unread; /* since 0.7.0 */
+	struct login_result login;    /* OBSERVE; since 0.7.0 */
 	/* OBSERVE with prove: the beginning of the last login that got a reply.
 	 * Since 0.8.0. */
 	struct moment logged_in_at;
 };
 
-/* Sizes in releases before 0.3.0 and before 0.5.0. */
+/* The sizes of an answer in GaussHA versions before 0.3.0 and before 0.5.0. */
 #define DB_WORKER_ANSWER_LEAST    offsetof(struct db_worker_answer, survey)
 #define DB_WORKER_ANSWER_SURVEYED offsetof(struct db_worker_answer, notice)
 

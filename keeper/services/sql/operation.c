@@ -36,9 +36,11 @@ query_run(
 	    1, parse_run, &context->run, why);
 }
 
-/* Finds the address from which standbys would stream: that of the link to the
- * first peer in replconninfo. It differs only on hosts with a network for each
- * peer. */
+/*
+ * Finds the address from which standbys would stream from this server: the
+ * local address of the first entry in replconninfo. The other entries differ
+ * only on hosts that have a separate network for each peer.
+ */
 static void
 find_ha_address(struct operation_context *context)
 {

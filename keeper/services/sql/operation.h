@@ -19,15 +19,22 @@ struct operation_context {
 	const char *node;
 	struct session *session; /* NULL: none is open */
 	int64_t run;             /* start time of the connected server */
-	/* The run in which the standby was proven to refuse; 0: none. */
+	/*
+	 * The value of `run` when the standby was proven to refuse its primary;
+	 * 0: there is no such proof.
+	 */
 	int64_t refused_run;
-	int64_t named_run; /* the run in which names was set; 0: none */
+	/*
+	 * The value of `run` when synchronous_standby_names was set to `names`;
+	 * 0: none.
+	 */
+	int64_t named_run;
 	char names[DB_WORKER_NAMES_MAX];
 	char ha_host[DB_WORKER_HOST_MAX];
 	unsigned ha_port;
 	struct login_watch logins;
 	struct replay_watch readers;
-	int64_t watched_run; /* the run to which readers belongs */
+	int64_t watched_run; /* the value of `run` to which `readers` belongs */
 };
 
 typedef bool operation(struct operation_context *context,
@@ -46,11 +53,17 @@ operation operation_find, operation_observe, operation_refuse, operation_follow,
 bool operation_connect(struct operation_context *context,
     struct moment deadline, enum session_failure *ret_failure, struct why *why);
 
-/* Reads the state of the server, with the term also on a primary. */
+/*
+ * Reads the state of the server. If a primary reports no term, the term is read
+ * from its term_file.
+ */
 bool operation_state(struct operation_context *context, struct moment deadline,
     struct server_state *ret_state, struct why *why);
 
-/* Returns the watch for readers that block the connected server's replay. */
+/*
+ * Returns the state that tracks which queries block the connected server's
+ * replay. It is reset when the server has restarted.
+ */
 struct replay_watch *operation_readers(struct operation_context *context);
 
 void operation_disconnect(struct operation_context *context);

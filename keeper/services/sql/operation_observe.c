@@ -97,9 +97,10 @@ observe_server(struct operation_context *context,
 }
 
 /*
- * Tests whether logins work. On a primary a test begins only with a survey, and
- * so never during a promotion or another operation. Replay may delay a
- * standby's logins for long, so a standby is tested only on request.
+ * Tests whether logins work. On a primary a test begins only together with a
+ * survey, which is never made during a promotion or another operation. Replay
+ * may delay a standby's logins for long, so a standby is tested only on
+ * request.
  */
 static void
 observe_logins(struct operation_context *context,
@@ -117,7 +118,9 @@ observe_logins(struct operation_context *context,
 		answer->logged_in_at = logins->answered;
 }
 
-/* Reads the role from the state file, since the server refuses connections. */
+/*
+ * If the server denies the login, reads its role from the state file instead.
+ */
 static void
 read_role(const struct instance *instance, struct db_worker_observation *seen)
 {

@@ -14,11 +14,17 @@
 #include "gauss/settings/replconninfo.h"
 #include "lib/text.h"
 
-/* The session in which notices are read: with a server of the other region, or
- * with this node's own if the address is empty. */
+/*
+ * The session in which the other region's notices are read. It is connected to
+ * a server of the other region, or to this node's own server if remote_address
+ * is empty.
+ */
 static struct session *remote;
 static struct peer_address remote_address;
-/* The nonce which that session shows; 0: none. */
+/*
+ * The nonce that the session `remote` shows to the other region at present; 0:
+ * none.
+ */
 static uint64_t remote_question;
 
 static bool
@@ -44,8 +50,8 @@ is_trusted(const struct instance *instance, const char *host)
 
 /*
  * Marks the other region's nodes as cascades in replconninfo, except for one
- * (regions_counted_host()). Otherwise the primary would count them as missing
- * standbys for ever, and keep all WAL up to its limit.
+ * (regions_counted_host()). Otherwise the primary would treat them as its own
+ * missing standbys for ever, and retain WAL for them up to its limit.
  */
 static bool
 mark_cascades(const struct instance *instance, const struct regions *regions,
@@ -75,12 +81,14 @@ mark_cascades(const struct instance *instance, const struct regions *regions,
  * port in answer->seen.
  *
  * With request->adds_nodes, adds the nodes that are missing in replconninfo or
- * pg_hba.conf. A build from the other region replaces pg_hba.conf.
+ * pg_hba.conf. That may be needed again after a build from the other region,
+ * which replaces pg_hba.conf.
  *
  * With request->withholds, does not add the other region's nodes to
- * replconninfo, and names one of them in answer->why. A node that is already
- * there can copy all data even without a line in pg_hba.conf, and needs that
- * line to read notices. So the line is withheld only with request->lacks_rules.
+ * replconninfo, and names one of them in answer->why. A node that is already in
+ * replconninfo can copy all data even without a line in pg_hba.conf, and needs
+ * that line to read notices. So such a node's line is withheld only with
+ * request->lacks_rules.
  */
 bool
 operation_region_admit(struct operation_context *context,
@@ -144,9 +152,10 @@ connect_remote(const struct instance *instance,
 }
 
 /*
- * Posts the notice in request->names on this node's server, or as a guest on
- * the server at request->host. Unless request->question is 0, returns the
- * nonces of its readers in answer->notice.
+ * Posts this region's notice, the text in request->names, on this node's
+ * server, or on the other region's server at request->host if that is set.
+ * Unless request->question is 0, returns the nonces of the notice's readers in
+ * answer->notice.
  */
 bool
 operation_region_post(struct operation_context *context,
@@ -169,8 +178,11 @@ operation_region_post(struct operation_context *context,
 		   &answer->why);
 }
 
-/* Returns the notice and the state of the server at request->host. Without a
- * host, returns the notice of a guest on this node's server. */
+/*
+ * Returns the other region's notice from the server at request->host, and that
+ * server's state. Without a host, returns the notice that a keeper of the other
+ * region has posted on this node's server.
+ */
 bool
 operation_region_read(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)

@@ -32,8 +32,10 @@ is_standby(
 	    db_role_text(state.role));
 }
 
-/* Returns true if the standby was proven to refuse its primary and still does.
- * The proof lasts until the server is told to follow, or ends. */
+/*
+ * Returns true if the standby was proven to refuse its primary and still does.
+ * The proof lasts until the server is told to follow a primary, or exits.
+ */
 static bool
 refuses_already(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
@@ -44,8 +46,10 @@ refuses_already(struct operation_context *context,
 	       answer->seen.is_refusing;
 }
 
-/* Reads the position only after the refusal was proven, because it is final
- * only then. */
+/*
+ * Reads the standby's WAL position only after its refusal of the primary was
+ * proven, because the position is final only then.
+ */
 bool
 operation_refuse(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
@@ -78,9 +82,9 @@ operation_refuse(struct operation_context *context,
 #define RESERVE_MS 500
 
 /*
- * Ends the readers that block replay, because a standby connects only after it
- * has replayed all its WAL. The new primary's commits may need this standby
- * even if the promotion did not need its refusal.
+ * Ends the sessions whose queries block replay, because a standby connects only
+ * after it has replayed all its WAL. The new primary's commits may need this
+ * standby even if the promotion did not need its refusal.
  */
 static void
 unblock_replay(struct operation_context *context, struct moment deadline)
@@ -135,8 +139,8 @@ operation_release(struct operation_context *context,
 }
 
 /*
- * Checks the role first, because the same request would promote a standby that
- * is not cascaded.
+ * Checks the role first, because the trigger that turns a cascaded standby into
+ * an ordinary one would promote an ordinary standby.
  */
 bool
 operation_lift_cascade(struct operation_context *context,
@@ -223,8 +227,10 @@ operation_drop_slot(struct operation_context *context,
 		   request->deadline, &answer->why);
 }
 
-/* Writes the term to a file, and then requests the primary's position, because
- * the primary reads the file at that moment. */
+/*
+ * Writes the term to the server's term_file, and then queries the primary's WAL
+ * position, because that query makes a running primary read the file.
+ */
 bool
 operation_raise_term(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)

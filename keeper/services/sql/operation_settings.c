@@ -19,9 +19,12 @@
 #define SHOW_AGAIN_MS   5
 #define RELOAD_AGAIN_MS 300
 
-/* Waits until this session shows the names: it existed before the change, so
- * the reload has reached sessions. A server that is sending its settings to a
- * standby ignores a reload, so repeat it. */
+/*
+ * Waits until this session shows the new synchronous_standby_names. The session
+ * is older than the change, so that proves that the reload has reached existing
+ * sessions. A server that is sending its settings to a standby ignores a
+ * reload, so the reload is repeated.
+ */
 static bool
 await_shown(struct operation_context *context, const char *names,
     struct moment deadline, struct why *why)
@@ -48,8 +51,11 @@ await_shown(struct operation_context *context, const char *names,
 	    why, NAMES " was set, but the database still has '%s'", shown);
 }
 
-/* Sets synchronous_standby_names. ALTER SYSTEM is faster, but would replace a
- * symbolic link by a file. */
+/*
+ * Sets synchronous_standby_names, normally by ALTER SYSTEM, which is faster. If
+ * postgresql.conf is a symbolic link, edits the file instead, because ALTER
+ * SYSTEM would replace the link by a file.
+ */
 static bool
 set_names(struct operation_context *context, const char *names,
     struct moment deadline, struct why *why)
@@ -65,10 +71,10 @@ set_names(struct operation_context *context, const char *names,
 }
 
 /*
- * Sets synchronous_standby_names to a value that matches no standby, and probes
- * until a commit waits. A thread of the server makes commits wait only some
- * time after the reload, and that is visible only while no standby can
- * acknowledge them.
+ * Sets synchronous_standby_names to a value that matches no standby, and runs
+ * test commits until one waits. A thread of the server enables the waiting only
+ * some time after the reload, and a commit can be seen to wait only while no
+ * standby can acknowledge it.
  */
 static bool
 close_and_probe(struct operation_context *context,
@@ -87,8 +93,10 @@ close_and_probe(struct operation_context *context,
 		   probe_end, &answer->probe_waited, &answer->why);
 }
 
-/* A timeout of the probe breaks the session. Returns false if there is no new
- * one, or if the server was restarted meanwhile. */
+/*
+ * Opens a new session if a timeout of the test commit has broken the old one.
+ * Returns false if that fails, or if the server was restarted meanwhile.
+ */
 static bool
 reconnect(struct operation_context *context, struct moment deadline)
 {
@@ -100,8 +108,10 @@ reconnect(struct operation_context *context, struct moment deadline)
 	       context->run == run;
 }
 
-/* Writes the marks (commit_probe.h), and then reads the server's clock: by then
- * the reload has reached every session. */
+/*
+ * Writes two WAL records 0.1 s apart (commit_probe.h), and then reads the
+ * server's clock: by then the reload has reached every session.
+ */
 static bool
 prove_names(struct operation_context *context, struct moment deadline,
     struct db_worker_answer *answer)
@@ -113,14 +123,15 @@ prove_names(struct operation_context *context, struct moment deadline,
 }
 
 /*
- * Returns true if the previous request has already set these names.
+ * Returns true if the previous request has already set
+ * synchronous_standby_names to this value.
  *
- * A new primary gets a request for the names, and right afterwards one for the
- * proof. The second reload is skipped, because all threads of the server would
- * read their settings again while standbys connect. It is skipped only once,
- * because the file may change later. A walsender that has missed the first
- * reload keeps a value that matches no standby, which is safe;
- * reload_stale_senders() finds it.
+ * For a new primary, the keeper sends one request that sets the value, and
+ * right afterwards one that also proves it to be in force. The second reload is
+ * skipped, because all threads of the server would read their settings again
+ * while standbys connect. It is skipped only once, because postgresql.conf may
+ * change later. A walsender that has missed the first reload keeps a value that
+ * matches no standby, which is safe; reload_stale_senders() finds it.
  */
 static bool
 was_set_before(struct operation_context *context, const char *names,
@@ -166,8 +177,9 @@ operation_name(struct operation_context *context,
 	done = !is_primary || !request->from_nothing ||
 	       close_and_probe(context, request, answer);
 	/*
-	 * Set the requested names even if the probe failed, because otherwise
-	 * all commits would keep waiting.
+	 * Set the requested synchronous_standby_names even if the test commit
+	 * failed, because the setting matches no standby now, and all commits
+	 * would keep waiting.
 	 */
 	if (!done && !reconnect(context, deadline))
 		return false;
@@ -258,8 +270,9 @@ operation_read_only_end(struct operation_context *context,
 }
 
 /*
- * Makes the server read-only unless it already is, and counts the transactions
- * that began before that. request->since is that of the previous answer, or 0.
+ * Makes the server read-only unless it already is, and counts the running
+ * transactions that began before it became read-only. request->since is the
+ * `since` of the previous answer, or 0 in the first request.
  */
 bool
 operation_read_only_drain(struct operation_context *context,

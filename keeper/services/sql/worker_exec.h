@@ -15,9 +15,11 @@
 /* The child's end of the socket; higher descriptors are closed. */
 #define WORKER_EXEC_FD 3
 
-/* The part of struct instance that release 0.1.0 had. During an upgrade a
- * keeper may start the program of another release, so these messages keep their
- * layout and only grow at their end. */
+/*
+ * The part of struct instance that release 0.1.0 had. During an upgrade a
+ * keeper may start the worker program of another GaussHA version, so the
+ * messages to a worker keep their layout and only grow at their end.
+ */
 struct worker_exec_instance {
 	unsigned char bytes[offsetof(struct instance, environment)];
 };

@@ -12,7 +12,9 @@
 
 struct keeper;
 
-/* The pause before a failed write of a history is repeated. */
+/*
+ * The pause before a failed write of a file other than the record is repeated.
+ */
 #define DISK_QUEUE_AGAIN_MS 5000
 
 /* Starts to write a file of the state directory. Returns false if that is

@@ -19,10 +19,13 @@
 #define FENCINGS_DEVICE_MAX 32
 #define FENCINGS_PROOF_MAX  160
 
-/* Device name for fencings that Pacemaker reports. */
+/*
+ * The value of fencing.device for a fencing that is known only from Pacemaker's
+ * history.
+ */
 #define FENCINGS_PACEMAKER "Pacemaker's"
 
-/* The next packet kind after those of fence.h. */
+/* The packet kind of a fencing's entry. It follows the kinds in fence.h. */
 #define FENCINGS_KIND 36
 
 struct wire_in;
@@ -32,7 +35,7 @@ struct wire_packet;
 struct fencing {
 	int64_t when_s; /* since 1970 */
 	char target[FENCINGS_NAME_MAX];
-	char by[FENCINGS_NAME_MAX]; /* the node with the proof */
+	char by[FENCINGS_NAME_MAX]; /* the node that has proven the fencing */
 	char device[FENCINGS_DEVICE_MAX];
 	char proof[FENCINGS_PROOF_MAX];
 };
@@ -42,24 +45,27 @@ struct fencings {
 	struct fencing entries[FENCINGS_MAX];
 };
 
-/* Returns false for a duplicate, or if the list is full and all its entries are
- * newer. Otherwise it may replace the oldest entry. */
+/*
+ * Adds the entry; a full list drops its oldest entry for it. Returns false for
+ * a duplicate, or if the list is full and all its entries are newer.
+ */
 bool fencings_add(struct fencings *fencings, const struct fencing *entry);
 
 /*
- * Returns true if the list already has the fencing that Pacemaker reports for
- * when_s. Pacemaker reports a fencing at its end, so a proof for the same node
- * shortly before is the same fencing. Entries that came from Pacemaker must
- * have exactly that time.
+ * Returns true if the list already has the fencing of `target` that Pacemaker
+ * reports for the time when_s. Pacemaker reports the time at which a fencing
+ * ended, so a keeper's entry for the same node up to 15 s earlier is the same
+ * fencing. An entry that came from Pacemaker must have exactly that time.
  */
 bool fencings_know(
     const struct fencings *fencings, const char *target, int64_t when_s);
 
 /*
  * True if Pacemaker has fenced the node within the last within_ms. now_ms is
- * the time since 1970. Times of entries are full seconds, so the result may
- * include up to 1 s more. The caller passes the time since the node left the
- * group; a node fenced shortly before that had not returned.
+ * the time since 1970. The entries' times are full seconds, so a fencing up to
+ * 1 s earlier may count too. That is harmless: the caller passes the time since
+ * the node left the group, and a node that was fenced a second before it left
+ * had not returned in between.
  */
 bool fencings_lately(const struct fencings *fencings, const char *target,
     int64_t within_ms, int64_t now_ms);

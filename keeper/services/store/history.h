@@ -22,15 +22,21 @@
 #define HISTORY_CAUSE_MAX 128
 
 /*
- * Releases before 0.8.0 recognize a possible loss by these words.
+ * GaussHA versions before 0.8.0 recognize a possible loss of commits by the
+ * next three texts in an entry's cause.
  */
 
-/* The beginning of the cause of a promotion that has turned out to lack
- * commits. The original cause follows after a semicolon. */
+/*
+ * The cause begins with this text if the new primary has turned out to lack
+ * commits. The original cause follows after a semicolon.
+ */
 #define HISTORY_LOST "acknowledged commits were lost"
-/* The beginning of the cause of a takeover that max_lag_bytes has allowed. */
+/* The cause begins with this text if max_lag_bytes has allowed the takeover. */
 #define HISTORY_LAG "max_lag_bytes: lost "
-/* Begins the cause if an administrator had started the promoted server. */
+/*
+ * The cause begins with this text if an administrator had started the promoted
+ * server.
+ */
 #define HISTORY_BY_HAND "it was started by hand"
 
 struct reader;
@@ -40,18 +46,22 @@ enum history_risk {
 	HISTORY_WAS_FORCED = 1 << 0,
 	HISTORY_WITHIN_LAG = 1 << 1, /* max_lag_bytes has allowed a loss */
 	HISTORY_RAN_ALONE = 1 << 2,  /* the server had been started by hand */
-	HISTORY_HAS_LOST = 1 << 3,   /* a node has shown the missing commits */
+	/* A node was found to have commits that the new primary lacks. */
+	HISTORY_HAS_LOST = 1 << 3,
 };
 
-/* The node that the status or a switchover had announced, if another one was
- * promoted. */
+/*
+ * The node that `gaussha status` or a switchover had named as the next primary,
+ * if another node was promoted.
+ */
 struct passed_over {
 	char node[HISTORY_NAME_MAX]; /* "": none */
 	unsigned reason;             /* enum passing_reason */
 };
 
 struct promotion_details {
-	unsigned risks;   /* enum history_risk; 0: it has lost nothing */
+	/* Bits of enum history_risk; 0: no commit can have been lost. */
+	unsigned risks;
 	struct loss loss; /* for HISTORY_WITHIN_LAG */
 	struct passed_over passed_over;
 };
@@ -59,11 +69,11 @@ struct promotion_details {
 struct promotion_entry {
 	uint64_t term;
 	int64_t when_s; /* end of the promotion, since 1970 */
-	/* The previous primary; "" for the first one. */
+	/* The previous primary's node; "" for the first promotion. */
 	char from[HISTORY_NAME_MAX];
 	char to[HISTORY_NAME_MAX];
-	char cause[HISTORY_CAUSE_MAX]; /* for people; decisions use the details
-					*/
+	/* A text for people; the code reads `details` instead. */
+	char cause[HISTORY_CAUSE_MAX];
 	struct promotion_details details;
 	struct lsn lsn;       /* end of the new primary's WAL at its grant */
 	unsigned duration_ms; /* time without a primary that accepts commits */
@@ -74,29 +84,40 @@ struct promotion_entry {
 struct history {
 	unsigned n;
 	struct promotion_entry entries[HISTORY_MAX];
-	/* The metadatabase that has the exported entries. */
+	/*
+	 * The connection string of the metadatabase to which is_exported
+	 * refers.
+	 */
 	char exported_to[CONNINFO_MAX];
 };
 
-/* Returns false if the term is known or older than a full list. Otherwise the
- * entry may replace the oldest one. */
+/*
+ * Adds the entry; a full list drops its oldest entry for it. Returns false if
+ * the list has that term already, or is full and has only higher terms.
+ */
 bool history_add(struct history *history, const struct promotion_entry *entry);
 
-/* Adds to the cause that this node had acknowledged WAL up to that position.
- * Returns false without a change if the cause names a loss already. */
+/*
+ * Marks the entry as a promotion that has lost commits, and notes in its cause
+ * that `node` had acknowledged WAL up to `to`. Returns false without a change
+ * if the entry reports a loss already.
+ */
 bool history_name_loss(
     struct promotion_entry *entry, const char *node, struct lsn to);
 
-/* Adds to the cause that the node has ended n sessions, and names one as far as
- * there is room. Returns false without a change if the cause names that node's
- * sessions already, or is full. */
+/*
+ * Appends to the entry's cause that `node` has ended n sessions that blocked
+ * its replay, with the details of one of them as far as there is room. Returns
+ * false without a change if the cause mentions that node's sessions already, or
+ * is full.
+ */
 bool history_name_readers(struct promotion_entry *entry, const char *node,
     const struct reader *reader, uint32_t n);
 
 /*
- * Updates a known promotion from another copy of its entry: takes a longer
- * duration, and a cause that names a loss or extends the known one. Returns
- * true if anything has changed.
+ * Updates the history's entry of a promotion from another copy of that entry.
+ * Adopts the copy's duration if it is longer, and its cause if that reports a
+ * loss or extends the known cause. Returns true if anything has changed.
  */
 bool history_amend(
     struct history *history, const struct promotion_entry *entry);

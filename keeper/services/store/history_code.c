@@ -11,7 +11,10 @@ starts_with(const char *text, const char *prefix)
 	return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
-/* A command that is not known to be lossless counts as forced. */
+/*
+ * True if the cause is that of a forced promotion. A cause that names a gaussha
+ * command counts as forced, unless that command is known to lose no commit.
+ */
 static bool
 says_forced(const char *cause)
 {

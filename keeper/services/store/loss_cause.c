@@ -32,8 +32,11 @@ loss_cause_read(const char *cause, struct loss *ret_loss)
 		&seconds, &tenths) != 3)
 		return false;
 	loss.unreported_ms = (int64_t)seconds * 1000 + (int64_t)tenths * 100;
-	/* sscanf() also accepts signs and blanks, and ignores the end. Ended
-	 * sessions may follow after a semicolon. */
+	/*
+	 * sscanf() also accepts signs and blanks, and ignores the end of the
+	 * text, so compare with the exact wording. A note about ended sessions
+	 * may follow after a semicolon.
+	 */
 	loss_cause_write(&loss, again);
 	if (strcspn(cause, ";") != strlen(again) ||
 	    strncmp(again, cause, strlen(again)) != 0)

@@ -7,18 +7,25 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* The commits that a takeover loses at most. */
+/* An upper bound for the commits that a takeover by max_lag_bytes loses. */
 struct loss {
-	uint64_t bytes; /* of WAL before the primary's last reported position */
-	int64_t unreported_ms; /* time in which it may have committed more */
+	/*
+	 * WAL that the standby lacks, up to the primary's last reported
+	 * position.
+	 */
+	uint64_t bytes;
+	/* How long the primary may have committed after that report. */
+	int64_t unreported_ms;
 };
 
-/* Writes the cause for the history, with the time rounded up to a tenth of a
- * second. Releases before 0.8.0 parse it, so its wording must not change.
- * ret_cause has HISTORY_CAUSE_MAX bytes. */
+/*
+ * Writes the cause for the history, with the time rounded up to a tenth of a
+ * second. GaussHA versions before 0.8.0 parse this text, so its wording must
+ * not change. ret_cause has HISTORY_CAUSE_MAX bytes.
+ */
 void loss_cause_write(const struct loss *loss, char *ret_cause);
 
-/* Returns false for any other cause. */
+/* Parses a text of loss_cause_write(). Returns false for any other cause. */
 bool loss_cause_read(const char *cause, struct loss *ret_loss);
 
 #endif

@@ -13,8 +13,11 @@ struct record;
 struct wire_in;
 struct wire_out;
 
-/* Both leave out the electors. If there are any, they follow the record, in
- * packet kinds that releases before 0.4.0 do not know. */
+/*
+ * These two leave out record.electors. If a record lists electors, the caller
+ * encodes them after the record, in a kind of packet that GaussHA versions
+ * before 0.4.0 do not know.
+ */
 void record_code_put(struct wire_out *out, const struct record *record);
 void record_code_get(struct wire_in *in, struct record *ret_record);
 

@@ -26,7 +26,8 @@ enum file_kind {
 	KIND_HISTORY,
 	KIND_EXPORTED,
 	KIND_FENCINGS,
-	KIND_STATE_ELECTORS, /* its record names electors */
+	/* Like KIND_STATE, for a record that lists electors. */
+	KIND_STATE_ELECTORS,
 	KIND_WATERMARK,
 	KIND_ROSTER,
 };
@@ -139,9 +140,9 @@ store_put_exported(unsigned char *buf, size_t size, const char *database,
 }
 
 /*
- * Marks are set only if the whole file is valid. An entry without its mark is
- * exported twice, which does no harm. An entry with a wrong mark would never be
- * exported.
+ * Entries are marked as exported only if the whole file is valid. An entry that
+ * lacks its mark is exported twice, which does no harm. An entry that is marked
+ * wrongly would never be exported.
  */
 bool
 store_get_exported(const void *bytes, size_t nbytes, const char *database,

@@ -5,12 +5,14 @@
  * <database>.record has the stored state, <database>.history the completed
  * promotions, <database>.told the entries that were exported to the
  * metadatabase, <database>.watermark this node's watermark, <database>.ending
- * what has ended its service, fencings the fencings of all nodes, and roster
- * the identities to which all these belong.
+ * the event that last ended this node's service, fencings the fencings of all
+ * nodes, and roster the identities of the cluster and its nodes, to which all
+ * these files belong.
  *
- * A file is replaced as a whole and synced before the call returns, because a
- * promise must survive a power loss. A node without a record file is new: it
- * stores the record, but is no witness yet.
+ * A file is replaced as a whole and synced before the call returns, because the
+ * promise to join no lower view must survive a power loss. A node without a
+ * record file is new: it stores the record, but its copy does not count toward
+ * a majority yet.
  */
 #ifndef KEEPER_SERVICES_STORE_STORE_H
 #define KEEPER_SERVICES_STORE_STORE_H
@@ -56,8 +58,11 @@ size_t store_put_roster(
 bool store_get_roster(
     const void *bytes, size_t nbytes, struct roster *ret_roster);
 
-/* The exported entries of a history, and the metadatabase that has them.
- * store_get_exported() sets both in the history. */
+/*
+ * These encode and decode which entries of a history were exported, and to
+ * which metadatabase. store_get_exported() sets is_exported and exported_to in
+ * the history.
+ */
 size_t store_put_exported(unsigned char *buf, size_t size, const char *database,
     const struct history *history);
 bool store_get_exported(const void *bytes, size_t nbytes, const char *database,
@@ -76,14 +81,18 @@ void store_exported_file(const char *database, char ret_name[STORE_NAME_MAX]);
 bool store_write(const char *directory, const char *name, const void *bytes,
     size_t nbytes, struct why *why);
 
-/* Renames the file to <name>.former if it exists, and syncs that. */
+/* Renames the file to <name>.former if it exists, and syncs the directory. */
 bool store_keep_as_former(
     const char *directory, const char *name, struct why *why);
 
 enum store_found {
 	STORE_FOUND,
 	STORE_NONE,
-	STORE_BROKEN, /* why has the reason; renamed to <name>.broken */
+	/*
+	 * The file is unreadable or invalid, and was renamed to <name>.broken;
+	 * `why` has the reason.
+	 */
+	STORE_BROKEN,
 };
 
 /* Reads a whole file into buf. The caller checks the contents, and calls
@@ -98,7 +107,9 @@ enum store_found store_read_state(const char *directory, const char *database,
     struct stored_state *ret_stored, struct why *why);
 enum store_found store_read_history(const char *directory, const char *database,
     struct history *ret_history, struct why *why);
-/* The history must have been read before. */
+/*
+ * Marks the exported entries in `history`, so call store_read_history() first.
+ */
 enum store_found store_read_exported(const char *directory,
     const char *database, struct history *history, struct why *why);
 enum store_found store_read_watermark(const char *directory,

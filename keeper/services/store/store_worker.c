@@ -13,7 +13,10 @@
 #include "lib/own_files.h"
 #include "lib/text.h"
 
-/* Enough for a record and a history of each database at the same time. */
+/*
+ * The size of the socket's send buffer: enough to queue a write of the record
+ * and of the history for each database.
+ */
 #define QUEUE_BYTES (32 * (int)sizeof(struct job))
 
 struct job {
@@ -27,7 +30,10 @@ struct job {
 
 static const char *directory; /* the state directory, inherited by the child */
 
-/* The lock belongs to the store worker and is released when it exits. */
+/*
+ * Locks the state directory. The lock belongs to the store worker, and is
+ * released when that process exits.
+ */
 static bool
 acquire_lock(void)
 {
@@ -63,7 +69,10 @@ run_job(struct job *job, ssize_t n)
 	return answer;
 }
 
-/* Ignores SIGTERM: the last records are still to be written. */
+/*
+ * The main loop of the store worker. It ignores SIGTERM and SIGINT, because a
+ * keeper that is shutting down may still send writes.
+ */
 static void
 serve_writes(int fd)
 {
@@ -94,7 +103,7 @@ start_child(struct store_worker *store_worker, struct why *why)
 	if (!worker_start("gausshad-store", serve_writes, &store_worker->fd,
 		&store_worker->pid, why))
 		return false;
-	/* Only root may exceed the system's limit. */
+	/* SO_SNDBUFFORCE may exceed the system's limit, but needs root. */
 	if (setsockopt(store_worker->fd, SOL_SOCKET, SO_SNDBUFFORCE, &size,
 		sizeof(size)) != 0)
 		(void)setsockopt(store_worker->fd, SOL_SOCKET, SO_SNDBUF, &size,

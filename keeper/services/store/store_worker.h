@@ -4,7 +4,8 @@
  * waits for the disk.
  *
  * It handles writes in order and answers each one once. It holds a lock while
- * it runs, so that a second keeper cannot read files that it may still replace.
+ * it runs, so that a new keeper cannot read files that the old keeper's child
+ * may still replace.
  */
 #ifndef KEEPER_SERVICES_STORE_STORE_WORKER_H
 #define KEEPER_SERVICES_STORE_STORE_WORKER_H
@@ -45,7 +46,7 @@ void store_worker_stop(struct store_worker *store_worker);
 bool store_worker_write(struct store_worker *store_worker, uint32_t tag,
     const char *file, const void *bytes, size_t nbytes);
 
-/* Does not block. */
+/* Receives the result of one write, if there is one. Does not block. */
 enum worker_result store_worker_receive(
     struct store_worker *store_worker, struct store_worker_answer *ret_answer);
 

@@ -5,10 +5,10 @@
  *
  * The record protects commits only while the nodes keep what they have stored.
  * A node that was set back to a snapshot breaks that, and no other node can
- * detect it. So each node stores its own watermark, and compares it on its
- * return with the position at which the next primary began. It is a lower
- * bound: it trails the commits by the standbys' replay, and by the interval of
- * its writes. A plain value.
+ * detect it. So each node stores its own watermark, and after an absence
+ * compares the watermark with the position at which the next primary began. The
+ * watermark is a lower bound: it follows the standbys' replay, and is stored at
+ * most once a second. A plain value.
  */
 #ifndef KEEPER_SERVICES_STORE_WATERMARK_H
 #define KEEPER_SERVICES_STORE_WATERMARK_H
@@ -17,24 +17,35 @@
 
 /* Acknowledged WAL that this node had and the primary lacks. */
 struct lost_wal {
-	struct lsn from, to; /* from 0: not known; to 0: nothing is lost */
-	bool was_allowed;    /* by a forced promotion, or by max_lag_bytes */
+	/* from is 0 if unknown; to is 0 if nothing is lost. */
+	struct lsn from, to;
+	/* A forced promotion or max_lag_bytes has allowed the loss. */
+	bool was_allowed;
 };
 
 struct watermark {
 	/*
-	 * The data that last was a primary or followed one on this node; 0:
-	 * none.
+	 * The incarnation of the data that last served as a primary, or
+	 * followed one, on this node; 0: none.
 	 */
 	uint64_t incarnation;
 	uint64_t term;
-	char primary[HISTORY_NAME_MAX]; /* of that term; "": not known */
-	struct lsn lsn;                 /* 0: not known */
-	/* The server could later acknowledge commits without a grant. */
+	/* The node that was the primary in that term; "": not known. */
+	char primary[HISTORY_NAME_MAX];
+	struct lsn lsn; /* 0: not known */
+	/*
+	 * After this watermark was noted, the server ran in a way that let it
+	 * acknowledge commits without a grant.
+	 */
 	bool wrote_alone;
-	/* The other region's loss_id when the data last followed a primary. */
+	/*
+	 * The loss_id in the other region's notice when this data last followed
+	 * a primary. It identifies that region's last promotion that may have
+	 * lost commits.
+	 */
 	uint32_t other_loss_id;
-	struct lost_wal lost; /* until the node has no kept copy any more */
+	/* Remembered as long as this node keeps a copy of its old data. */
+	struct lost_wal lost;
 	uint32_t cluster; /* the cluster that granted the term; 0: not known */
 };
 
