@@ -24,7 +24,8 @@
  * such a vote removes no standby from its rule (may_drop in
  * sync/decide_sync_set.h). One limit remains: a node that serves alone has the
  * only current record. If it commits without a standby (sync_least=0) and then
- * loses that record, the other node may be promoted without those commits.
+ * loses that record, the other node may be promoted without those commits. With
+ * another device, it is enough that a node that was promoted alone goes down.
  *
  * The record is a plain value; unused entries are zero.
  */
