@@ -112,7 +112,10 @@ backup_config_query(
 	return 0;
 }
 
-/* Returns ret_value: the value in a line "name = value", without quotes. */
+/*
+ * Copies the value of a line "name = value", without quotes, or "" if there is
+ * no such line. Returns ret_value.
+ */
 static const char *
 find_value(const char *text, const char *name, char ret_value[VALUE_MAX])
 {
@@ -171,7 +174,10 @@ status_of(const char *word)
 	return word[0] == '\0' ? BACKUP_UNREADABLE : BACKUP_DOUBTFUL;
 }
 
-/* An id is the start in seconds, to the base of 36. */
+/*
+ * Returns true if the name is a backup's id, which is its start time in seconds
+ * since 1970, written in base 36.
+ */
 static bool
 is_id(const char *name)
 {
@@ -199,8 +205,11 @@ backup_control_parse(
 	TEXT_COPY(backup->status_text, find_value(text, "status", value));
 	backup->status = status_of(backup->status_text);
 	backup->end_s = parse_time(find_value(text, "end-time", value));
-	/* gs_probackup's time overlooks the commits of plain inserts and
-	 * updates, so recovery could stop before the backup is consistent. */
+	/*
+	 * gs_probackup's recovery-time overlooks the commits of plain inserts
+	 * and updates. A recovery to that time could stop before the backup is
+	 * consistent, so use at least the backup's end.
+	 */
 	backup->recovery_s =
 	    parse_time(find_value(text, "recovery-time", value));
 	if (backup->recovery_s != 0 && backup->recovery_s < backup->end_s)
@@ -221,8 +230,11 @@ backup_control_parse(
 	    backup->origin);
 }
 
-/* "gs_probackup merge" gives a directory the id of another backup, so the file
- * names the backup that was proven. */
+/*
+ * The file gaussha-proof names the backup that was tested, and is ignored if
+ * that is not id. This matters because "gs_probackup merge" gives a directory
+ * the id of another backup.
+ */
 void
 backup_proof_parse(
     const char *id, const char *text, struct backup_proof *ret_proof)
@@ -273,8 +285,11 @@ backup_proof_write(const struct instance *owner,
 				 path, strerror(-error));
 }
 
-/* gs_probackup writes the file list after backup.control, and deletes it
- * before.  So a directory without both has no data. */
+/*
+ * Reads one backup's directory. gs_probackup writes the file list
+ * (backup_content.control) after backup.control, and deletes it first. So a
+ * directory that has neither file has no data, and counts as unfinished.
+ */
 static void
 read_backup(const char *directory, const char *id, struct backup *ret_backup)
 {
@@ -291,7 +306,10 @@ read_backup(const char *directory, const char *id, struct backup *ret_backup)
 		ret_backup->status = BACKUP_UNFINISHED;
 	ret_backup->lacks_tablespace = ret_backup->status == BACKUP_GOOD &&
 				       backup_tablespaces_lacks_any(path, NULL);
-	/* gs_probackup changes the status to CORRUPT if a proof finds that. */
+	/*
+	 * Read the result of the trial restore whatever the status, because
+	 * gs_probackup sets the status to CORRUPT if that restore finds damage.
+	 */
 	if (small_file_read(path, PROOF, text, sizeof(text)) > 0)
 		backup_proof_parse(id, text, &ret_backup->proof);
 }
@@ -429,7 +447,10 @@ own_problem(const struct backup *backup)
 							 : BACKUP_PROBLEM_NONE;
 }
 
-/* A parent is older than its child, and so comes before it. */
+/*
+ * Searches the catalog backwards, because a backup's parent is older and so
+ * comes before it.
+ */
 enum backup_problem
 backup_problem_of(
     const struct backup_catalog *catalog, const struct backup *backup)

@@ -18,8 +18,11 @@
 #define SETTING  "enable_cbm_tracking"
 #define SET_MS   600000
 #define QUERY_MS 10000
-/* An increment needs the changes since the last backup.  If they are gone, it
- * fails, and a full backup is made. */
+/*
+ * How long the record of changed pages is kept. An incremental backup needs the
+ * changes since the last backup. If they are gone, it fails, and a full backup
+ * is made instead.
+ */
 #define KEPT_S (3 * 24 * 3600)
 
 static bool
@@ -73,8 +76,11 @@ backup_increment_origin(const struct instance *owner, const char *node,
 	session_close(session);
 }
 
-/* Returns the last position of the old files, or 0.  They are named
- * pg_xlog_NUMBER_START_END.cbm, and END is 0 while the server appends. */
+/*
+ * Returns the highest WAL position at which a file in pg_cbm that is older than
+ * KEPT_S ends, or 0. The files are named pg_xlog_NUMBER_START_END.cbm, and END
+ * is 0 while the server appends.
+ */
 static uint64_t
 find_old_end(const struct instance *owner, int64_t now_s)
 {

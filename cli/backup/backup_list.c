@@ -14,7 +14,10 @@
 
 #define TIME_MAX 40
 #define MB       (INT64_C(1024) * 1024)
-/* For the JSON of the configuration, of a backup or of a span. */
+/*
+ * The buffer space for the JSON of the configuration, of one backup, or of one
+ * restorable time span.
+ */
 #define JSON_PART_MAX 4096
 
 static const char *const limits[] = {
@@ -37,15 +40,21 @@ is_usable(const struct backup_listing *listing, const struct backup *backup)
 	    listing->choice.catalog, backup, listing->choice.release);
 }
 
-/* The backup's own second is not over when it ends. */
+/*
+ * Returns the first second to which the backup can be restored, or 0.
+ * recovery_s is rounded down, so that second itself may be too early.
+ */
 static int64_t
 first_time_s(const struct backup *backup)
 {
 	return backup->recovery_s != 0 ? backup->recovery_s + 1 : 0;
 }
 
-/* Moves *span, which is all zeros at first, to the next one.  Only a primary
- * can add the last commits to the archive. */
+/*
+ * Advances *span, which is all zeros at first, to the next time span that can
+ * be restored. Without a primary the last span ends with the archive, because
+ * only a primary can still archive the latest commits.
+ */
 static bool
 next_span(const struct backup_listing *listing, struct backup_span *span)
 {
@@ -58,7 +67,7 @@ next_span(const struct backup_listing *listing, struct backup_span *span)
 	return span->until_s >= span->from_s;
 }
 
-/* In the form that gaussha restore --to takes. */
+/* Formats a time in the form that gaussha restore --to accepts. */
 static const char *
 time_text(int64_t seconds, char buf[TIME_MAX])
 {
@@ -254,7 +263,11 @@ add_backup(struct json *json, const struct backup_listing *listing,
 	json_close(json, '}');
 }
 
-/* Scripts take the age of unarchived commits from this, as in release 0.7.0. */
+/*
+ * Returns the JSON member "until" of a span, which for the current span is the
+ * time of the last archived WAL. Scripts derive the age of unarchived commits
+ * from it, as they did with GaussHA 0.7.0.
+ */
 static time_t
 archived_until_s(
     const struct backup_listing *listing, const struct backup_span *span)

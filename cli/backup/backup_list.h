@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * backup_list.h - prints the backups, and the times that they can restore.
+ * backup_list.h - prints the backups, and the times to which the database can
+ * be restored.
  */
 #ifndef CLI_BACKUP_BACKUP_LIST_H
 #define CLI_BACKUP_BACKUP_LIST_H
@@ -13,7 +14,9 @@
 struct archived_wal;
 struct wal_ends;
 
-/* Returns false if memory is short. */
+/*
+ * Prints the output of gaussha backup list. Returns false if memory is short.
+ */
 bool backup_list_print(const char *database, const struct backup_facts *facts,
     const struct archived_wal *archive, const struct wal_ends *ends,
     bool as_json, FILE *out);

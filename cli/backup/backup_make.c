@@ -27,7 +27,9 @@
 #define TABLESPACE_MAP "tablespace_map"
 #define NOTE_MAX       128
 #define QUERY_MS       10000
-/* The server needs a moment to end the session of a killed gs_probackup. */
+/*
+ * How long to wait for the server to end the session of a killed gs_probackup.
+ */
 #define SESSION_END_MS 5000
 
 /* One run of gs_probackup. */
@@ -39,8 +41,12 @@ struct backup_attempt {
 	struct probackup_report report;
 };
 
-/* The server refuses a backup while one of these files exists.  It leaves the
- * map if it cleans up itself, and an empty label if its disk was full. */
+/*
+ * Returns true if an aborted backup has left backup_label or tablespace_map;
+ * the server refuses a new backup while either exists. The server leaves
+ * tablespace_map when it aborts a backup itself, and an empty backup_label if
+ * its disk was full.
+ */
 static bool
 has_leftover(const struct instance *owner)
 {
@@ -61,7 +67,10 @@ note_row(void *ret_has_row, const char *const columns[])
 	return true;
 }
 
-/* The label may belong to a gs_probackup that an administrator runs. */
+/*
+ * Waits while a gs_probackup is connected, because the backup_label may belong
+ * to a backup that an administrator is running.
+ */
 static struct driver_step
 await_no_probackup(void *session, struct why *why)
 {
@@ -78,9 +87,10 @@ await_no_probackup(void *session, struct why *why)
 }
 
 /*
- * Ends the backup of a gs_probackup that was killed on the primary.  The result
- * of pg_stop_backup() does not matter: it ends the backup first, and then waits
- * for the archive.  If anything remains, the next gs_probackup reports it.
+ * Ends the backup of a gs_probackup that was killed on the primary. A failure
+ * of pg_stop_backup() is ignored, because that function ends the backup first,
+ * and only then waits for the archive. If a leftover file remains, the next
+ * gs_probackup reports it.
  */
 static void
 end_abandoned_backup(const struct instance *owner)
@@ -107,7 +117,9 @@ end_abandoned_backup(const struct instance *owner)
 	session_close(session);
 }
 
-/* Prints the end of the output, without the progress. */
+/*
+ * Prints the captured end of gs_probackup's output, without its progress lines.
+ */
 static void
 print_output(const char *output)
 {
@@ -175,8 +187,10 @@ run_probackup(struct backup_attempt *attempt, struct why *why)
 	return false;
 }
 
-/* No restore uses a backup of the status ERROR, and the next deletion removes
- * it. */
+/*
+ * Changes a backup's status from OK to ERROR, so that no restore uses it and
+ * the next deletion of old backups removes it.
+ */
 static void
 mark_as_failed(const char *directory)
 {
@@ -196,7 +210,10 @@ mark_as_failed(const char *directory)
 	    directory, "backup.control", changed, strlen(changed));
 }
 
-/* A tablespace may have been created after the options were chosen. */
+/*
+ * Checks that the new backup has all tablespaces and MOT tables. A tablespace
+ * may have been created after gs_probackup's options were chosen.
+ */
 static bool
 has_all_tables(const char *directory, struct why *why)
 {
@@ -279,7 +296,10 @@ backup_make(const struct backup_storage *storage,
 			return true;
 		if (attempt.report.is_disk_full)
 			return false;
-		/* A backup's id is the second of its start. */
+		/*
+		 * A backup's id is its start time in seconds, so the full
+		 * backup must start in another second.
+		 */
 		driver_io.sleep(1000);
 	}
 	output_line_format(stdout, "Making a full backup: %s", why->text);

@@ -11,9 +11,12 @@ struct backup_facts;
 struct backup_storage;
 struct why;
 
-/* Makes an increment if decide_increment_base() allows it, and otherwise, or if
- * that fails, a full backup. The caller has BACKUP_LOCK_MAKE.  Success does not
- * prove that there is a new backup: only the catalog shows that. */
+/*
+ * Makes an incremental backup if decide_increment_base() allows it. Otherwise,
+ * or if that fails, makes a full backup. The caller must hold BACKUP_LOCK_MAKE.
+ * Success does not prove that there is a new backup: the caller must check the
+ * catalog.
+ */
 bool backup_make(const struct backup_storage *storage,
     const struct backup_facts *facts, struct why *why);
 

@@ -37,8 +37,12 @@ backup_mot_suits_conf(const char *text, struct why *why)
 	return true;
 }
 
-/* gs_probackup stores nothing for an empty file, but leaves an empty copy of a
- * file that has vanished.  MOT writes ID.map after the tables. */
+/*
+ * Returns true if the backup has all files of MOT's checkpoint with this id. An
+ * empty file in the backup shows that the original vanished during the copy,
+ * because gs_probackup stores nothing for a file that really is empty. ID.map
+ * must exist, because MOT writes it after the tables.
+ */
 static bool
 has_checkpoint(const char *directory, uint64_t id)
 {

@@ -25,8 +25,12 @@ is_same_directory(const struct instance *instance, const char *path)
 	       own.st_dev == other.st_dev && own.st_ino == other.st_ino;
 }
 
-/* A permit names no data directory if the database has not run since the boot,
- * as before a restore after the loss of all data. */
+/*
+ * Finds the permit for the backup storage that the keeper has written for this
+ * instance. A permit without a data directory is the fallback. The keeper
+ * writes such a permit if the database has not run since the boot, as before a
+ * restore after the loss of all data.
+ */
 static bool
 find_permit(const struct instance *instance, struct storage_permit *ret_permit)
 {

@@ -12,21 +12,26 @@ struct instance;
 struct why;
 
 /*
- * Returns true if this node may write notes and delete in the storage with this
- * archive.  An archive that no cluster has claimed belongs to the nodes that
- * archive into it.  Reading needs no permission.
+ * Returns true if this node may write and delete files in the storage that has
+ * this archive; reading needs no permission. An archive that no cluster has
+ * claimed belongs to the nodes that archive into it.
  *
- * instance: the node's own database, not a restored copy.
+ * instance is the node's own database, not a restored copy.
  */
 bool backup_owner_is_here(
     const struct instance *instance, const char *archive, struct why *why);
 
-/* The same, but every archive without a claim is accepted. */
+/*
+ * Like backup_owner_is_here(), but accepts every archive that no cluster has
+ * claimed.
+ */
 bool backup_owner_is_not_other(
     const struct instance *instance, const char *archive, struct why *why);
 
-/* On the primary, claims the archive without waiting for the keeper to do so.
- * Does nothing on another node. */
+/*
+ * On the primary, claims the archive for this cluster without waiting for the
+ * keeper to do so. Does nothing on another node.
+ */
 bool backup_owner_claim(
     const struct instance *instance, const char *archive, struct why *why);
 

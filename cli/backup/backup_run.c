@@ -23,7 +23,10 @@
 #include "lib/run.h"
 #include "lib/text.h"
 
-/* Another node's timer may hold the lock for a moment. */
+/*
+ * How long to wait for a lock on the storage, which another node's backup timer
+ * may hold for a moment.
+ */
 #define LOCK_MS 10000
 
 static enum backup_role
@@ -96,7 +99,7 @@ has_cold_standbys(const struct instance *instance)
 	       conf_value_is_off(setting.value);
 }
 
-/* All but the identifier. */
+/* Reads the facts about this node's data, except for the system identifier. */
 static bool
 observe_data(struct backup_run *run, const struct cib_database *resource,
     struct why *why)
@@ -239,7 +242,10 @@ is_owner(const struct backup_run *run, struct why *why)
 	    &run->storage.owner, run->storage.place.archive, why);
 }
 
-/* The exit status of gs_probackup does not prove that there is a backup. */
+/*
+ * Checks that the catalog has a good backup from this attempt. The exit status
+ * of gs_probackup does not prove that.
+ */
 static bool
 has_new_backup(const struct backup_run *run, struct why *why)
 {
@@ -253,7 +259,10 @@ has_new_backup(const struct backup_run *run, struct why *why)
 	return true;
 }
 
-/* Records the end of the attempt, and returns ok unless that fails. */
+/*
+ * Stores the outcome of the backup attempt in the CIB. Returns ok, or false if
+ * it cannot be stored.
+ */
 static bool
 conclude(struct backup_run *run, bool ok, struct why *why)
 {
@@ -268,14 +277,19 @@ conclude(struct backup_run *run, bool ok, struct why *why)
 		result->failing_s = result->ended_s;
 	if (!ok)
 		backup_text_append(result->failure, why->text);
-	/* A catalog that could not be read says nothing of the backups. */
+	/*
+	 * Update the result from the catalog only if the catalog could be read.
+	 */
 	if (run->facts.catalog.system_identifier == run->storage.identifier)
 		*result = decide_backup_result(&run->facts);
 	return store_result(run, ok ? why : &(struct why){ "" }) && ok;
 }
 
-/* The deletion before the backup frees what an interrupted one has left.  The
- * one after a failure gives the space back to the archive. */
+/*
+ * Makes a backup and records the result. Old backups are deleted before it, to
+ * free what an interrupted backup has left. They are deleted again afterwards,
+ * even after a failure, so that the WAL archive gets the space back.
+ */
 static bool
 make_backup(struct backup_run *run, struct why *why)
 {
@@ -304,7 +318,11 @@ make_backup(struct backup_run *run, struct why *why)
 	return conclude(run, ok, why);
 }
 
-/* The facts are read again, because another node may have ended its backup. */
+/*
+ * Makes or deletes backups while holding BACKUP_LOCK_MAKE. The facts are read
+ * again, because another node may have finished a backup before this node got
+ * the lock.
+ */
 static bool
 work_locked(struct backup_run *run, bool is_forced, struct why *why)
 {
@@ -346,8 +364,10 @@ try_lock(void *context, struct why *why)
 	};
 }
 
-/* Returns the lock's descriptor, -EAGAIN if another process has it, or another
- * -errno with *why. */
+/*
+ * Takes a lock on the storage. Returns its descriptor, -EAGAIN if another
+ * process has it, or another -errno with *why set.
+ */
 static int
 take_lock(const struct backup_run *run, enum backup_lock lock, bool waits,
     struct why *why)
@@ -367,9 +387,10 @@ take_lock(const struct backup_run *run, enum backup_lock lock, bool waits,
 }
 
 /*
- * NFS 3 keeps the lock of a dead node until that node has booted again.  For a
- * lock that is taken, and the last attempt that Pacemaker knows: returns true
- * and sets *why if its node is offline and has never ended it.
+ * Call this if a lock is taken, with the last attempt that the CIB records.
+ * Returns true and sets *why if the node of that attempt is offline and has
+ * never finished it. That node still holds the lock, because NFS 3 keeps a dead
+ * node's lock until the node has booted again.
  */
 static bool
 is_lock_lost(const struct backup_run *run, const char *node, int64_t ended_s,
@@ -386,8 +407,11 @@ is_lock_lost(const struct backup_run *run, const char *node, int64_t ended_s,
 	return true;
 }
 
-/* Returns as backup_run_now() does.  The result is read again, because the
- * holder may have begun a moment ago. */
+/*
+ * Sets *why to the reason why BACKUP_LOCK_MAKE is taken. Returns 0 if another
+ * backup is running, otherwise -1. The last attempt is read from the CIB again,
+ * because the lock's holder may have begun a moment ago.
+ */
 static int
 explain_busy(struct backup_run *run, struct why *why)
 {
@@ -414,7 +438,10 @@ explain_busy(struct backup_run *run, struct why *why)
 	return -1;
 }
 
-/* Returns as backup_run_now() does. */
+/*
+ * Takes BACKUP_LOCK_MAKE and calls work_locked(). The return value is that of
+ * backup_run_now().
+ */
 static int
 work(struct backup_run *run, bool is_forced, struct why *why)
 {
@@ -428,8 +455,12 @@ work(struct backup_run *run, bool is_forced, struct why *why)
 	return ok ? 1 : -1;
 }
 
-/* Notes a verdict beside its backup, and returns the outcome that counts.  A
- * restore of the cluster replaces the WAL that a proof reads. */
+/*
+ * Stores the result of a trial restore in the backup's directory, and returns
+ * that outcome. Returns PROOF_NOT_TRIED instead if it cannot be stored, or if
+ * the cluster's database was restored meanwhile, which replaces the WAL that
+ * the trial has read.
+ */
 static enum proof_outcome
 note_verdict(struct backup_run *run, const char *id, enum proof_outcome outcome,
     struct why *why)
@@ -444,7 +475,9 @@ note_verdict(struct backup_run *run, const char *id, enum proof_outcome outcome,
 	TEXT_COPY(proof.node, run->facts.node);
 	if (outcome == PROOF_FAILED)
 		backup_text_append(proof.failure, why->text);
-	/* The verdict has taken long, and is kept if Pacemaker does not answer.
+	/*
+	 * Ignore a failure to query Pacemaker: the trial restore has taken
+	 * long, so its result is worth keeping.
 	 */
 	(void)backup_run_observe_node(run, &(struct why){ "" });
 	if (run->facts.restored_s != restored_s) {
@@ -490,7 +523,10 @@ prove_backup(struct backup_run *run, struct why *why)
 	return true;
 }
 
-/* All facts are read again, because a backup may have taken hours. */
+/*
+ * Runs a due trial restore while holding BACKUP_LOCK_PROVE. All facts are read
+ * again, because a preceding backup may have taken hours.
+ */
 static bool
 prove_locked(struct backup_run *run, bool is_forced, struct why *why)
 {
@@ -504,7 +540,10 @@ prove_locked(struct backup_run *run, bool is_forced, struct why *why)
 	return is_due ? prove_backup(run, why) : store_proving(run, why);
 }
 
-/* Returns false and sets *why unless another proof is running. */
+/*
+ * Call this if BACKUP_LOCK_PROVE is taken. Returns true if another trial
+ * restore is running, and otherwise returns false and sets *why.
+ */
 static bool
 explain_busy_proof(struct backup_run *run, struct why *why)
 {
@@ -550,7 +589,10 @@ backup_run_has_role(const struct backup_run *run, struct why *why)
 	    run->facts.node);
 }
 
-/* Without a schedule, no timer proves the backup or deletes the older ones. */
+/*
+ * Runs the trial restore, and then deletes old backups. This is needed while
+ * the schedule is off, because the backup timer then does neither.
+ */
 static bool
 prove_and_delete(struct backup_run *run, struct why *why)
 {
@@ -608,7 +650,10 @@ check_archiving(const struct backup_storage *storage, struct why *ret_problem)
 		    storage->place.archive);
 }
 
-/* Returns true if the result needs an update, or work is due. */
+/*
+ * Returns true if the stored backup result is out of date, or if a backup or a
+ * deletion is due.
+ */
 static bool
 has_work(const struct backup_facts *facts)
 {
@@ -620,7 +665,10 @@ has_work(const struct backup_facts *facts)
 	       decide_backup_work(facts) != BACKUP_WORK_NONE;
 }
 
-/* The same for the proofs. */
+/*
+ * Returns true if the stored state of the trial restores is out of date, or if
+ * a trial restore is due.
+ */
 static bool
 has_proof_work(const struct backup_facts *facts)
 {
@@ -632,8 +680,11 @@ has_proof_work(const struct backup_facts *facts)
 	return strcmp(stored, wanted) != 0 || decide_proving_is_due(facts);
 }
 
-/* The usual minute.  It runs no program: like gaussha-archive, it trusts the
- * identifier in archive_command. */
+/*
+ * Returns true if the storage is usable and nothing is due, as in most runs of
+ * the backup timer. To be cheap, it does not run pg_controldata: like
+ * gaussha-archive, it trusts the system identifier in archive_command.
+ */
 static bool
 is_idle(struct backup_run *run)
 {
@@ -652,8 +703,11 @@ is_idle(struct backup_run *run)
 	       !has_proof_work(&run->facts);
 }
 
-/* A failed backup does not delay the proof of an earlier one.  A verdict leads
- * to a deletion, or to a new backup. */
+/*
+ * Does the backup and the trial restore that are due. A failed backup does not
+ * delay the trial restore of an earlier one. Afterwards it checks for work
+ * again, because the trial's result may make a deletion or a new backup due.
+ */
 static bool
 do_due_work(struct backup_run *run, struct why *why)
 {
@@ -671,8 +725,11 @@ do_due_work(struct backup_run *run, struct why *why)
 	return false;
 }
 
-/* The timer's unit does not fail for it, because the keepers report a backup
- * that no node makes.  But the journal must have the reason. */
+/*
+ * Logs why this node skips the backup work, and returns true. The timer's unit
+ * need not fail, because the keepers report it if no node makes a backup. But
+ * the journal must have the reason.
+ */
 static bool
 skip(const struct backup_run *run, const struct why *why)
 {
@@ -682,8 +739,10 @@ skip(const struct backup_run *run, const struct why *why)
 	return true;
 }
 
-/* A node without a schedule, or on which the database has never run, has
- * nothing to do or to say. */
+/*
+ * Does nothing, and prints nothing, if backups are not scheduled or the
+ * database has never run on this node.
+ */
 bool
 backup_run_due(struct backup_run *run, const struct cib_database *resource,
     struct why *why)

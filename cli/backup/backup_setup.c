@@ -24,7 +24,10 @@
 #include "lib/text.h"
 
 #define DEFAULT_MINUTE (2 * 60)
-/* The instance and the file that the manual of release 0.6.0 has named. */
+/*
+ * The name of gs_probackup's instance, and the cron file, that the manual of
+ * GaussHA 0.6.0 told administrators to create.
+ */
 #define FORMER_INSTANCE "db"
 #define FORMER_CRON     "/etc/cron.d/gaussha-backup"
 
@@ -36,12 +39,13 @@
 #define WAL_FILE_MB 16
 #define DAY_S       86400
 
-/* The part that runs on each node. */
+/* The part of gaussha backup setup that runs on each node. */
 
 struct part_arguments {
 	const char *verb; /* "show", "try", "prove" or "schedule" */
 	const char *database;
-	const char *path; /* the directory; for "try" that of the trial */
+	/* The storage's directory; for "try", the test directory in it. */
+	const char *path;
 };
 
 struct part_data {
@@ -138,8 +142,11 @@ look_for_file(void *context, struct why *why)
 	};
 }
 
-/* Does nothing on a standby.  Without the restore point, an idle server would
- * not complete its file. */
+/*
+ * Makes the primary switch to a new WAL file, and waits until the old one is in
+ * the archive. Does nothing on a standby. The restore point is needed because
+ * an idle server would not switch files otherwise.
+ */
 static bool
 prove(const struct backup_storage *storage, struct why *why)
 {
@@ -202,7 +209,7 @@ const struct envelope_command backup_setup_part = {
 	.serve = serve,
 };
 
-/* The command. */
+/* The part of gaussha backup setup that runs where the command was typed. */
 
 static struct remote_nodes nodes;
 
@@ -225,7 +232,10 @@ list_nodes(struct why *why)
 	return true;
 }
 
-/* A node that is off is no failure. */
+/*
+ * Runs a step on all nodes in parallel. An offline node does not count as a
+ * failure.
+ */
 static bool
 ask_all(const struct backup_setup *setup, const char *verb, const char *path,
     struct why *why)
@@ -249,7 +259,10 @@ ask_all(const struct backup_setup *setup, const char *verb, const char *path,
 	return ok;
 }
 
-/* Without --archive-within, a shorter limit of the administrator stays. */
+/*
+ * Returns the archive_timeout to set. Without --archive-within it is the
+ * default, unless the administrator has already set a shorter one.
+ */
 static int64_t
 wanted_timeout_s(const struct backup_setup *setup)
 {
@@ -309,7 +322,7 @@ check_directory(const char *directory, struct why *why)
 		return why_fail(why,
 		    "%.200s is in /etc/fstab, but is not mounted: mount it first",
 		    mount);
-	/* With root_squash, root may be unable to look. */
+	/* Accept EACCES: on NFS with root_squash, root may have no access. */
 	if (stat(directory, &st) == 0 ? S_ISDIR(st.st_mode) : errno == EACCES)
 		return true;
 	return why_fail(why,
@@ -317,9 +330,12 @@ check_directory(const char *directory, struct why *why)
 	    directory);
 }
 
-/* Takes over an instance that has this database's backups.  Otherwise the
- * instance gets the resource's name, and the catalog stays zero unless that
- * exists. */
+/*
+ * Chooses gs_probackup's instance, and reads its catalog. An existing instance
+ * with this database's backups is reused. Otherwise the instance gets the
+ * resource's name, and the catalog stays empty if no instance of that name
+ * exists.
+ */
 static void
 observe_catalog(struct backup_setup *setup)
 {
@@ -343,7 +359,10 @@ observe_catalog(struct backup_setup *setup)
 	}
 }
 
-/* What the command line does not name stays as it is configured. */
+/*
+ * Fills in the options that the command line omits from the stored
+ * configuration.
+ */
 static void
 complete_wanted(struct backup_setup *setup, const struct backup_config *config)
 {
@@ -430,7 +449,9 @@ decide_is_possible(const struct backup_setup *setup, struct why *why)
 		return why_fail(why,
 		    "%s has WAL that may be another database's: move it away, or choose another directory",
 		    run->storage.place.archive);
-	/* Alone, this node cannot tell the storage from an empty mount point.
+	/*
+	 * A new directory must be tested on all nodes, because one node alone
+	 * cannot tell shared storage from an empty mount point.
 	 */
 	if (setup->silent[0] != '\0' &&
 	    !(keeps_place(setup) && setup->mark == BACKUP_MARK_OURS))
@@ -444,7 +465,7 @@ decide_is_possible(const struct backup_setup *setup, struct why *why)
 	return run->follows_region || backup_run_has_role(run, why);
 }
 
-/* Returns 0 if nothing is left to do. */
+/* Returns the next step of the setup, or 0 if nothing is left to do. */
 static enum backup_setup_action
 decide_action(const struct backup_setup *setup, unsigned last)
 {
@@ -479,7 +500,10 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 
 	if (!decide_is_possible(setup, why))
 		return (struct driver_step){ .verdict = DRIVER_REFUSE };
-	/* The backup gives up the cluster's lock, so nothing follows it. */
+	/*
+	 * No step may follow the first backup, because that step releases the
+	 * cluster lock.
+	 */
 	if (action != 0 && attempt->last.action != BACKUP_SETUP_BACKUP)
 		return (struct driver_step){ .verdict = DRIVER_ACT,
 			.action = action,
@@ -566,7 +590,10 @@ describe(void *state, const struct driver_attempt *attempt,
 	int64_t timeout_s = wanted_timeout_s(setup);
 	struct why problem;
 
-	/* A mere change of --keep must work on a full disk. */
+	/*
+	 * Skip the write test if only the configuration changes, so that --keep
+	 * can be changed on a full disk.
+	 */
 	if (step->action != BACKUP_SETUP_STORE && !try_directory(setup, why))
 		return false;
 	if (backup_storage_is_exposed(
@@ -641,7 +668,10 @@ prove_archive(const struct backup_setup *setup, struct why *why)
 	return ok;
 }
 
-/* A timer may have been quicker. */
+/*
+ * Makes the first backup, unless a node's backup timer has made one already.
+ * Waits while another backup is running.
+ */
 static struct driver_step
 make_first_backup(void *context, struct why *why)
 {

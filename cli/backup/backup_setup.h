@@ -11,47 +11,65 @@
 #include "cli/driver.h"
 #include "cli/remote/envelope.h"
 
-/* In their order. */
+/* The steps of gaussha backup setup, in the order in which they run. */
 enum backup_setup_action {
-	BACKUP_SETUP_PREPARE = 1, /* the directories and the catalog */
-	/* Turns the schedule off.  So a backup is due after the archive has
-	 * changed, also if the command is interrupted. */
+	BACKUP_SETUP_PREPARE = 1, /* creates the directories and the catalog */
+	/*
+	 * Turns the schedule off before the archive changes. Turning it on
+	 * again makes a new backup due, even if the command is interrupted in
+	 * between.
+	 */
 	BACKUP_SETUP_SUSPEND,
-	BACKUP_SETUP_ARCHIVE, /* its settings, also only archive_timeout */
-	BACKUP_SETUP_PROVE,   /* the primary archives a file */
+	/* Changes the settings for archiving, or only archive_timeout. */
+	BACKUP_SETUP_ARCHIVE,
+	BACKUP_SETUP_PROVE, /* checks that the primary archives a WAL file */
 	BACKUP_SETUP_STORE,
 	BACKUP_SETUP_TIMERS,
 	BACKUP_SETUP_BACKUP,
 };
 
 struct backup_setup {
-	/* From the command line, and for the rest from the configuration. */
+	/*
+	 * The new configuration: the command line's options, and the stored
+	 * values for those not given.
+	 */
 	struct backup_config wanted;
 	bool has_minute, has_proofs;
 
-	/* run.facts has the configuration, or zeros, and the catalog in the
-	 * wanted directory. */
+	/*
+	 * run.facts has the stored configuration (zeros if there is none), and
+	 * the catalog of the new directory.
+	 */
 	struct backup_run run;
 	enum backup_mark mark;
-	struct backup_archiving archiving; /* of this node */
-	bool all_archive;                  /* as set up, on all that reply */
+	/* This node's settings for archiving. */
+	struct backup_archiving archiving;
+	/*
+	 * All nodes that reply have the archive_command that this command sets.
+	 */
+	bool all_archive;
 	bool any_has_dest;
-	bool all_in_time;   /* have the wanted archive_timeout */
+	bool all_in_time;   /* all nodes have the wanted archive_timeout */
 	struct why foreign; /* why the storage must not be changed, or "" */
-	/* Names of nodes, or "". */
-	char silent[BACKUP_NAME_MAX];     /* is off */
-	char other_zone[BACKUP_NAME_MAX]; /* has another local time */
-	char with_cron[BACKUP_NAME_MAX];  /* has the job of release 0.6.0 */
-	char barred[BACKUP_NAME_MAX];     /* does not admit gs_probackup */
+	/* Each of these is the name of a node with this problem, or "". */
+	char silent[BACKUP_NAME_MAX];     /* it is offline */
+	char other_zone[BACKUP_NAME_MAX]; /* it has another time zone */
+	/* It has the cron job from the manual of GaussHA 0.6.0. */
+	char with_cron[BACKUP_NAME_MAX];
+	char barred[BACKUP_NAME_MAX]; /* its pg_hba.conf rejects gs_probackup */
 };
 
 extern const struct driver_command backup_setup_command;
 
-/* What the command has the other nodes do. */
+/*
+ * The remote command that runs the steps of gaussha backup setup on each node.
+ */
 extern const struct envelope_command backup_setup_part;
 
-/* For a node that has joined: tries the storage of each database there, and
- * prints a warning if it cannot be used. */
+/*
+ * Tests whether a node that has just joined can use each database's backup
+ * storage, and prints a warning if it cannot.
+ */
 void backup_setup_warn_of_node(const char *name);
 
 #endif

@@ -26,7 +26,10 @@
 #include "lib/tree.h"
 #include "lib/why.h"
 
-/* Followed by a backup's id.  gs_probackup ignores hidden directories. */
+/*
+ * A backup's directory is renamed to this prefix and its id before it is
+ * deleted. gs_probackup ignores hidden directories.
+ */
 #define DISCARDED  ".gaussha-deleted-"
 #define PATH_SIZE  (BACKUP_PATH_MAX + NAME_MAX + 2)
 #define PROGRAM_MS 60000
@@ -68,13 +71,17 @@ backup_storage_open(const struct cib_database *resource,
 	       backup_storage_identify(ret_storage, why);
 }
 
-/* openGauss runs it without a shell.  An older gaussha-archive would refuse an
- * option, but ignores the variable. */
+/*
+ * The system identifier is passed in an environment variable, which an older
+ * gaussha-archive ignores, whereas it would refuse an unknown option. openGauss
+ * runs archive_command without a shell.
+ */
 void
 backup_storage_archive_command(
     const struct backup_storage *storage, char ret_command[BACKUP_COMMAND_MAX])
 {
-	const char *helper = DB_WORKER_PROGRAM; /* the script is beside it */
+	/* gaussha-archive is in the same directory as this program. */
+	const char *helper = DB_WORKER_PROGRAM;
 
 	snprintf(ret_command, BACKUP_COMMAND_MAX,
 	    STORAGE_COMMAND_BEGIN "%" PRIu64 " %.*s/gaussha-archive %%p %s/%%f",
@@ -169,7 +176,10 @@ backup_storage_read_mark(const struct backup_storage *storage,
 		   storage->place.archive, strerror(error));
 }
 
-/* Root creates it only if the owner may not. */
+/*
+ * Creates a directory for the database's owner. Root creates it only if the
+ * owner lacks the permission.
+ */
 static bool
 make_directory(const struct instance *owner, const char *path, struct why *why)
 {
@@ -204,8 +214,10 @@ write_mark(const struct backup_storage *storage, struct why *why)
 				  storage->place.archive, strerror(-result));
 }
 
-/* add-instance refuses the empty directories that it leaves if it is
- * interrupted. */
+/*
+ * Runs "gs_probackup add-instance". First removes the empty directories that an
+ * interrupted add-instance leaves, because it would refuse them.
+ */
 static bool
 add_instance(const struct backup_storage *storage, struct why *why)
 {
@@ -230,8 +242,10 @@ add_instance(const struct backup_storage *storage, struct why *why)
 	return run(&tool, why);
 }
 
-/* "gs_probackup init" creates the same directories, but cannot be repeated, and
- * refuses a mount point with lost+found. */
+/*
+ * The directories are not made with "gs_probackup init", because that command
+ * cannot be repeated, and refuses a mount point with lost+found.
+ */
 bool
 backup_storage_prepare(const struct backup_storage *storage, struct why *why)
 {
@@ -252,7 +266,10 @@ backup_storage_prepare(const struct backup_storage *storage, struct why *why)
 		   add_instance(storage, why));
 }
 
-/* Leaves the result empty if the storage is usable. */
+/*
+ * Checks the storage as the database's owner. Sets *ret_why to the problem, and
+ * leaves it empty if the storage is usable.
+ */
 static void
 check_as_owner(const struct instance *owner, const void *argument,
     struct moment deadline, void *ret_why)
@@ -293,7 +310,11 @@ backup_storage_check(const struct backup_storage *storage, struct why *why)
 	return problem.text[0] == '\0' || why_fail(why, "%s", problem.text);
 }
 
-/* The owner's own group may write. */
+/*
+ * Returns true and sets *why if the entry is a link, or if a user other than
+ * root and the owner can change it. Write permission for the owner's own group
+ * is accepted.
+ */
 static bool
 is_entry_exposed(const struct instance *owner, const char *path,
     const struct stat *st, struct why *why)
@@ -314,7 +335,7 @@ is_entry_exposed(const struct instance *owner, const char *path,
 	return true;
 }
 
-/* Examines the path and so many levels below it. */
+/* Applies is_entry_exposed() to the path, and to depth levels below it. */
 static bool
 /* NOLINTNEXTLINE(misc-no-recursion) */
 is_tree_exposed(const struct instance *owner, const char *path, unsigned depth,
@@ -342,8 +363,11 @@ is_tree_exposed(const struct instance *owner, const char *path, unsigned depth,
 	return is_exposed;
 }
 
-/* The path up to the storage's own directory is root's choice, and may have
- * links.  The catalog is examined down to the control files of each backup. */
+/*
+ * Links in the path above the storage's top directory are accepted, because
+ * root has chosen that path. The catalog is examined down to the control files
+ * of each backup.
+ */
 bool
 backup_storage_is_exposed(
     const struct instance *owner, const char *archive, struct why *why)
@@ -423,7 +447,7 @@ backup_trial_end(const struct instance *owner, const char *trial)
 		return;
 	is_removed = tree_empty(trial) == 0 && rmdir(trial) == 0;
 	owner_euid_restore(&saved);
-	/* Root has created it. */
+	/* If the owner cannot remove the directory, root has created it. */
 	if (!is_removed)
 		(void)rmdir(trial);
 }
@@ -434,8 +458,11 @@ struct directory {
 	int fd;
 };
 
-/* Whoever can write in the storage could put a link to the live data there, so
- * no link below the storage's own directory is followed. */
+/*
+ * Opens a directory of the storage without following links below the storage's
+ * top directory. Any user who can write in the storage could put a link to the
+ * live data there.
+ */
 static bool
 open_directory(const struct backup_place *place, const char *path,
     struct directory *ret_directory, struct why *why)
@@ -456,12 +483,14 @@ open_directory(const struct backup_place *place, const char *path,
 }
 
 /*
- * A rename takes a backup out of the catalog as a whole.  "gs_probackup delete"
- * first writes a file, which fails on a full disk, and it refuses for good if a
- * power cut has left an empty backup.pid.
+ * Takes obsolete backups out of the catalog by renaming their directories,
+ * which is atomic. "gs_probackup delete" is not used: it first writes a file,
+ * which fails on a full disk, and it always fails once a power cut has left an
+ * empty backup.pid.
  *
- * The newest goes first, so that no backup remains without its parent.  The
- * catalog keeps its entries meanwhile, because each decision depends on all.
+ * The newest backup is renamed first, so that no backup remains without its
+ * parent. facts->catalog keeps all entries meanwhile, because the decision
+ * about each backup depends on all the others.
  */
 static bool
 discard_backups(const struct directory *directory, struct backup_facts *facts,
@@ -506,8 +535,11 @@ is_discarded(const char *name, const char *limit)
 	return begins_with(name, DISCARDED);
 }
 
-/* Also a file that gaussha-archive has set aside as NAME.TIME, or has left
- * unfinished as .NAME.RANDOM. */
+/*
+ * Returns true for a WAL file that precedes the file named limit. This includes
+ * a file that gaussha-archive has set aside as NAME.TIME, or has left
+ * unfinished as .NAME.RANDOM.
+ */
 static bool
 is_wal_before(const char *name, const char *limit)
 {
@@ -516,8 +548,10 @@ is_wal_before(const char *name, const char *limit)
 	       strncmp(name, limit, WAL_DIGITS) < 0;
 }
 
-/* In the order of the names, so that an interruption leaves no gap in the
- * archive. */
+/*
+ * Deletes the matching entries in the order of their names, so that an
+ * interruption leaves no gap in the WAL archive.
+ */
 static bool
 remove_entries(const struct directory *directory,
     bool (*matches)(const char *name, const char *limit), const char *limit,
@@ -584,8 +618,11 @@ prune_wal(const struct backup_place *place, const struct backup_facts *facts,
 	return ok;
 }
 
-/* The WAL goes only after the backups are off the disk's catalog.  Both follow
- * from what remains, so the next call completes an interrupted one. */
+/*
+ * The WAL is deleted only after the backups that need it are durably removed
+ * from the catalog. What to delete is derived from what remains, so the next
+ * call completes an interrupted one.
+ */
 bool
 backup_storage_prune(const struct backup_storage *storage,
     struct backup_facts *facts, struct why *why)

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * backup_storage.h - prepares, tests and cleans the directory that the nodes
- * share for backups.  All of it is done with the owner's rights.
+ * share for backups. All of this is done with the rights of the database's
+ * owner.
  *
- * An empty file in the archive marks it as the one of this database.  Neither
- * backups nor WAL are written without it, so an empty mount point or another
- * database's storage is left alone.
+ * An empty file in the WAL archive, the "mark", shows that the archive belongs
+ * to this database. Neither backups nor WAL are written without that file, so
+ * an empty mount point or another database's storage is left alone.
  */
 #ifndef CLI_BACKUP_BACKUP_STORAGE_H
 #define CLI_BACKUP_BACKUP_STORAGE_H
@@ -26,11 +27,17 @@ struct backup_storage {
 	struct backup_place place;
 };
 
-/* Fills in all but the place.  Fails if the node has no data. */
+/*
+ * Fills in the owner and the identifier, but not the place. Fails if the node
+ * has no data.
+ */
 bool backup_storage_open(const struct cib_database *resource,
     struct backup_storage *ret_storage, struct why *why);
 
-/* Reads the identifier with pg_controldata.  Needs only the owner. */
+/*
+ * Reads the system identifier with pg_controldata. Only storage->owner must be
+ * set.
+ */
 bool backup_storage_identify(struct backup_storage *storage, struct why *why);
 
 #define BACKUP_COMMAND_MAX 512
@@ -39,14 +46,20 @@ bool backup_storage_identify(struct backup_storage *storage, struct why *why);
 void backup_storage_archive_command(
     const struct backup_storage *storage, char ret_command[BACKUP_COMMAND_MAX]);
 
-/* Where this node's postgresql.conf has the WAL archived. */
+/* The settings for WAL archiving in this node's postgresql.conf. */
 struct backup_archiving {
-	bool is_as_set_up; /* with the command above */
-	bool is_here;      /* into the archive, by any command */
-	bool has_dest;     /* archive_dest is set, and overrides the command */
-	char present[BACKUP_COMMAND_MAX]; /* either setting; "" if it is off */
-	uint64_t identifier; /* in the command; 0 if it names none */
-	int64_t timeout_s;   /* archive_timeout; 0: no limit */
+	/* archive_command is that of backup_storage_archive_command(). */
+	bool is_as_set_up;
+	/* WAL goes into this storage's archive, by whatever command. */
+	bool is_here;
+	bool has_dest; /* archive_dest is set, and overrides the command */
+	/*
+	 * The archive_dest or archive_command in use; "" if archiving is off.
+	 */
+	char present[BACKUP_COMMAND_MAX];
+	/* The system identifier in archive_command; 0 if it has none. */
+	uint64_t identifier;
+	int64_t timeout_s; /* archive_timeout; 0: no limit */
 };
 
 bool backup_storage_read_archiving(const struct backup_storage *storage,
@@ -62,7 +75,10 @@ enum backup_mark {
 bool backup_storage_read_mark(const struct backup_storage *storage,
     enum backup_mark *ret_mark, struct why *why);
 
-/* Creates what is missing of the directories, the mark and the catalog. */
+/*
+ * Creates the storage's directories, the file that marks the archive as this
+ * database's, and gs_probackup's catalog, unless they exist.
+ */
 bool backup_storage_prepare(
     const struct backup_storage *storage, struct why *why);
 
@@ -70,30 +86,39 @@ bool backup_storage_prepare(
 bool backup_storage_check(
     const struct backup_storage *storage, struct why *why);
 
-/* Returns true and sets *why if an account other than root and the
- * owner could change the archive or the backups beside it, or if a link leads
- * there. An unreadable path is skipped.  Hangs if the storage does. */
+/*
+ * Returns true and sets *why if an account other than root and the owner could
+ * change the archive or the backups beside it, or if one of their entries is a
+ * symbolic link. An unreadable path is skipped. This function hangs if the
+ * storage hangs.
+ */
 bool backup_storage_is_exposed(
     const struct instance *owner, const char *archive, struct why *why);
 
 /*
- * A trial proves that the nodes share a directory.  One node creates a hidden
- * directory there, and the others create a file in that.
+ * The backup_trial_*() functions test that the nodes share a directory. One
+ * node creates a hidden subdirectory with this prefix, and each node then
+ * creates a file in it.
  */
 
 #define BACKUP_TRIAL     "/.gaussha-trial-"
 #define BACKUP_TRIAL_MAX (BACKUP_PATH_MAX + 64)
 
-/* Uses the parent of a directory that does not exist yet. */
+/*
+ * Creates the hidden test directory in "directory", or in its parent if it does
+ * not exist yet.
+ */
 bool backup_trial_begin(const struct instance *owner, const char *directory,
     char ret_trial[BACKUP_TRIAL_MAX], struct why *why);
 bool backup_trial_join(
     const struct instance *owner, const char *trial, struct why *why);
 void backup_trial_end(const struct instance *owner, const char *trial);
 
-/* Deletes the backups and then the WAL that are no longer needed, and removes
- * them from facts->catalog.  The caller has BACKUP_LOCK_MAKE.  During a restore
- * it does nothing. */
+/*
+ * Deletes the backups, and then the WAL, that are no longer needed, and removes
+ * those backups from facts->catalog. The caller must hold BACKUP_LOCK_MAKE.
+ * Does nothing while a restore reads the storage.
+ */
 bool backup_storage_prune(const struct backup_storage *storage,
     struct backup_facts *facts, struct why *why);
 

@@ -19,7 +19,10 @@
 
 #define LOCATIONS "/pg_location/"
 #define EXTERNALS "external-dirs = '"
-/* gs_probackup splits longer lines. */
+/*
+ * The longest valid line of backup.control. gs_probackup would split a longer
+ * one.
+ */
 #define CONTROL_LINE_MAX 1022
 #define FILE_LINE_MAX    8192
 #define CHAIN_MAX        1000
@@ -79,7 +82,10 @@ leads_upward(const char *path)
 	return false;
 }
 
-/* gs_probackup would read another path than the one that is mapped. */
+/*
+ * Returns true if gs_probackup can map this path to another one in a restore.
+ * It would misread a path with white space, "=", a backslash or "..".
+ */
 static bool
 can_be_mapped(const char *path)
 {
@@ -87,8 +93,11 @@ can_be_mapped(const char *path)
 	       !leads_upward(path);
 }
 
-/* Finds LOCATION/PG_9.2_DATE_NAME in the list, or LOCATION itself, which an
- * administrator passes by openGauss's manual. */
+/*
+ * Finds the tablespace among the backup's external directories. It appears as
+ * LOCATION/PG_9.2_DATE_NAME, or as LOCATION itself if an administrator has made
+ * the backup as openGauss's manual describes.
+ */
 static void
 find_external(const char *externals, struct backup_tablespace *tablespace)
 {
@@ -137,7 +146,10 @@ backup_tablespace_parse(const struct text_line *line, const char *externals,
 	return true;
 }
 
-/* The value ends with the line's last byte, which is a quote. */
+/*
+ * Parses the line "external-dirs" of backup.control. The quote that ends the
+ * value must be the line's last byte.
+ */
 static bool
 parse_externals(const struct text_line *line, struct backup_contents *contents)
 {
@@ -182,7 +194,10 @@ backup_contents_parse_control(
 	return true;
 }
 
-/* Finds "NAME":"NUMBER"; the result is 0 if the line has none. */
+/*
+ * Returns the number that follows name in a line with "NAME":"NUMBER", or 0 if
+ * the line lacks that name.
+ */
 static long long
 number_in(const char *line, const char *name)
 {
@@ -221,7 +236,10 @@ read_file(const char *directory, const char *name, char text[MAP_MAX],
 
 	if (n == -ENOENT)
 		text[0] = '\0';
-	/* gs_probackup would read on behind it. */
+	/*
+	 * Reject a NUL byte, because gs_probackup would also read the text
+	 * after it, which the checks here do not see.
+	 */
 	if (n > 0 && strlen(text) != (size_t)n)
 		return why_fail(
 		    why, "%.300s/%s has an invalid line", directory, name);
@@ -279,7 +297,10 @@ read_file_list(
 	return ok;
 }
 
-/* ret_parent is "" for a full backup. */
+/*
+ * Reads the control files of one backup. ret_parent receives the id of its
+ * base, or "" for a full backup.
+ */
 static bool
 read_contents(const char *directory, struct backup_contents *ret_contents,
     char ret_parent[BACKUP_ID_MAX], struct why *why)
@@ -310,8 +331,11 @@ take_larger(
 					other->externals[j].bytes);
 }
 
-/* An increment lists no size for an unchanged file. gs_probackup reports a
- * broken chain. */
+/*
+ * An incremental backup lists no size for an unchanged file, so the sizes in
+ * its ancestors count too. An unreadable ancestor is ignored here, because
+ * gs_probackup reports it.
+ */
 bool
 backup_contents_read(const char *directory,
     struct backup_contents *ret_contents, struct why *why)
@@ -341,7 +365,11 @@ backup_contents_external_bytes(const struct backup_contents *contents)
 	return bytes;
 }
 
-/* A location outside the data directory may be named pg_location too. */
+/*
+ * Clears tablespace->inner unless the backup has that path in its data
+ * directory. A location outside the data directory may contain "pg_location"
+ * too.
+ */
 static void
 verify_inner(const char *directory, struct backup_tablespace *tablespace)
 {

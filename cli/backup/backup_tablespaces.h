@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * backup_tablespaces.h - gets the tablespaces into a backup, and finds them in
- * a stored one.
+ * backup_tablespaces.h - includes the tablespaces in a new backup, and finds
+ * them in a stored one.
  *
  * gs_probackup skips a tablespace outside the data directory, because it looks
- * for PG_9.2_DATE, while the server appends its node name. So each such
- * directory is passed as an external directory. gs_probackup does not check
- * the pages in these; only a proof finds a torn one.
+ * for a directory PG_9.2_DATE, whereas the server appends its node name to
+ * that. So each such directory is passed as an external directory. gs_probackup
+ * does not check the pages in external directories; only a trial restore finds
+ * a torn page there.
  */
 #ifndef CLI_BACKUP_BACKUP_TABLESPACES_H
 #define CLI_BACKUP_BACKUP_TABLESPACES_H
@@ -19,14 +20,20 @@ struct instance;
 struct text_line;
 struct why;
 
-/* gs_probackup cannot read a longer line of its backup.control. */
+/*
+ * The longest list of external directories. gs_probackup could not read a
+ * longer line in its backup.control.
+ */
 #define BACKUP_EXTERNAL_MAX 1000
 #define BACKUP_EXTERNAL     "--external-dirs="
 #define BACKUP_EXTERNAL_OPTION_MAX                                             \
 	(sizeof(BACKUP_EXTERNAL) + BACKUP_EXTERNAL_MAX)
 
-/* Writes the option for gs_probackup backup, also if there are no tablespaces.
- * Returns false and sets *why if a tablespace cannot be backed up. */
+/*
+ * Writes the option --external-dirs for gs_probackup backup; its value is
+ * "none" if no tablespace needs it. Returns false and sets *why if a tablespace
+ * cannot be backed up.
+ */
 bool backup_tablespaces_option(const struct instance *instance,
     char ret_option[BACKUP_EXTERNAL_OPTION_MAX], struct why *why);
 
@@ -34,10 +41,13 @@ bool backup_tablespaces_option(const struct instance *instance,
 
 struct backup_tablespace {
 	char oid[16];
-	char location[BACKUP_LOCATION_MAX]; /* on the node of the backup */
+	/* Its path on the node that made the backup. */
+	char location[BACKUP_LOCATION_MAX];
 	/* The external directory that has its files, or "". */
 	char external[BACKUP_EXTERNAL_MAX];
-	/* Otherwise its place in the data directory, "pg_location/...", or "".
+	/*
+	 * For a tablespace inside the data directory, its path there,
+	 * "pg_location/..."; otherwise "".
 	 */
 	char inner[BACKUP_LOCATION_MAX];
 };
@@ -63,17 +73,25 @@ struct backup_contents {
 	} externals[BACKUP_EXTERNALS_MAX];
 };
 
-/* Finds the external directories in the text of backup.control. Pure, as is the
- * next function. */
+/*
+ * Finds the external directories in the text of backup.control. Returns false
+ * if a line is invalid. This function and the next one are pure.
+ */
 bool backup_contents_parse_control(
     const char *text, struct backup_contents *ret_contents);
 
-/* Counts the file in a line of backup_content.control. Returns false unless it
- * stays within the data directory or a known external directory. */
+/*
+ * Parses a line of backup_content.control, and adds the file's size to its
+ * external directory, if any. Returns false unless the file lies within the
+ * data directory or a known external directory.
+ */
 bool backup_contents_add_file(
     const char *line, struct backup_contents *contents);
 
-/* A backup's restored_bytes does not include these. Pure. */
+/*
+ * Returns the total size of the external directories, which a backup's
+ * restored_bytes does not include. Pure.
+ */
 uint64_t backup_contents_external_bytes(const struct backup_contents *contents);
 
 /*
@@ -81,7 +99,10 @@ uint64_t backup_contents_external_bytes(const struct backup_contents *contents);
  * the owner's rights.
  */
 
-/* Returns false and sets *why if a control file is unreadable or invalid. */
+/*
+ * Reads a backup's external directories and their sizes. Returns false and sets
+ * *why if a control file is unreadable or invalid.
+ */
 bool backup_contents_read(const char *directory,
     struct backup_contents *ret_contents, struct why *why);
 
@@ -92,8 +113,10 @@ bool backup_tablespaces_each(const char *directory,
 	struct why *why),
     void *context, struct why *why);
 
-/* Returns true and sets *why if the backup lacks the files of a tablespace, as
- * those of 0.7.0 do. An unreadable backup is not known to lack any. */
+/*
+ * Returns true and sets *why if the backup lacks the files of a tablespace, as
+ * backups by GaussHA 0.7.0 can. Returns false for an unreadable backup.
+ */
 bool backup_tablespaces_lacks_any(const char *directory, struct why *why);
 
 #endif

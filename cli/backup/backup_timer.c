@@ -34,7 +34,10 @@ is_unused(const struct cib *cib)
 	return true;
 }
 
-/* It asks again, because a setup may have started the timer meanwhile. */
+/*
+ * Checks again after stopping the timer, because gaussha backup setup may have
+ * started it meanwhile.
+ */
 bool
 backup_timer_stop_if_unused(const struct cib *cib, struct why *why)
 {

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * backup_timer.h - starts and stops this node's timer for backups.
+ * backup_timer.h - starts and stops this node's systemd timer for backups.
  *
- * Pacemaker's unit starts the timer on every node.  The systemd of RHEL 8 logs
- * each of its runs, so it is stopped in a cluster without backups.
+ * Pacemaker's unit starts the timer on every node. The systemd of RHEL 8 logs
+ * each run of the timer, so the timer is stopped in a cluster without backups.
  */
 #ifndef CLI_BACKUP_BACKUP_TIMER_H
 #define CLI_BACKUP_BACKUP_TIMER_H
@@ -17,8 +17,10 @@ struct why;
 
 bool backup_timer_start(struct why *why);
 
-/* Does nothing if a database has backups set up, or if that is not known.  Call
- * it only on a node whose configuration is the cluster's present one. */
+/*
+ * Stops the timer, unless a database has backups set up or that is not known.
+ * Call it only on a node that has the cluster's current CIB.
+ */
 bool backup_timer_stop_if_unused(const struct cib *cib, struct why *why);
 
 #endif

@@ -135,8 +135,10 @@ turn_off(const struct arguments *arguments)
 	return 0;
 }
 
-/* Returns 0 if Pacemaker is stopped on this node, so that the timer does not
- * fail. */
+/*
+ * Implements "gaussha backup due", which the backup timer runs. Returns 0 if
+ * Pacemaker is stopped on this node, so that the timer's unit does not fail.
+ */
 static int
 make_due(const struct arguments *arguments)
 {
@@ -156,7 +158,10 @@ make_due(const struct arguments *arguments)
 		    !backup_run_due(&setup.run, resource, &why))
 			status = output_failure(&why);
 	}
-	/* A node with a role has joined the cluster. */
+	/*
+	 * Stop the timer only if this node has a role, which shows that it has
+	 * joined the cluster and has the current CIB.
+	 */
 	if (setup.run.facts.role != BACKUP_ROLE_NONE &&
 	    setup.run.facts.config.directory[0] == '\0' &&
 	    !backup_timer_stop_if_unused(&cib, &why))
@@ -167,7 +172,11 @@ make_due(const struct arguments *arguments)
 static const struct backup_verb {
 	const char *name;
 	int (*run)(const struct arguments *arguments);
-	const char *plan; /* for --dry-run, unless the verb reads that itself */
+	/*
+	 * The text for --dry-run; NULL if the subcommand needs none or handles
+	 * that option itself.
+	 */
+	const char *plan;
 } verbs[] = {
 	{ "setup", set_up, NULL },
 	{ "list", list, NULL },

@@ -7,7 +7,10 @@
 #include "lib/text.h"
 
 #define DAY_S INT64_C(86400)
-/* gs_probackup has chosen its id this long after an attempt has begun. */
+/*
+ * The longest time from the start of an attempt until gs_probackup chooses the
+ * backup's id, which is the backup's start time.
+ */
 #define LAUNCH_S 60
 
 enum backup_role
@@ -86,15 +89,20 @@ decide_backup_result(const struct backup_facts *facts)
 	return result;
 }
 
-/* A time that a wrong clock has put into the future must delay nothing. */
+/*
+ * Returns time_s, or 0 if a wrong clock has put it into the future, so that
+ * such a time delays no backup.
+ */
 static int64_t
 past(const struct backup_facts *facts, int64_t time_s)
 {
 	return time_s <= facts->now_s + BACKUP_SKEW_S ? time_s : 0;
 }
 
-/* The primary counts from the first failure.  Otherwise two standbys that fail
- * in turn would keep it waiting for ever. */
+/*
+ * The primary's wait starts at the first failed attempt, not the last.
+ * Otherwise two standbys that fail in turn would keep it waiting forever.
+ */
 bool
 decide_backup_turn(
     const struct backup_facts *facts, const struct backup_turn *turn)
@@ -129,8 +137,10 @@ due_since_s(const struct backup_facts *facts)
 					   past(facts, facts->restored_s)));
 }
 
-/* The chosen node notices an upgrade, and backups that the site has made or
- * deleted. */
+/*
+ * The chosen node always reads the catalog, so that it notices an upgrade, and
+ * backups that the administrator has made or deleted.
+ */
 bool
 decide_backup_reads_catalog(const struct backup_facts *facts)
 {
@@ -156,7 +166,10 @@ decide_backup_is_missing(const struct backup_facts *facts)
 	       event_since(facts, newest) != BACKUP_EVENT_NONE;
 }
 
-/* Also true for a backup that its proof has left with the status CORRUPT. */
+/*
+ * Returns true for a good full backup, and for a backup that has failed its
+ * trial restore, which may have changed its status to CORRUPT.
+ */
 static bool
 was_made(const struct backup_facts *facts, const struct backup *backup)
 {
@@ -165,7 +178,10 @@ was_made(const struct backup_facts *facts, const struct backup *backup)
 		   past(facts, backup->start_s) != 0);
 }
 
-/* Returns the start of the newest backup that has failed its proof, or 0. */
+/*
+ * Returns the start of the newest backup that has failed its trial restore, or
+ * 0.
+ */
 static int64_t
 last_disproven_s(const struct backup_facts *facts)
 {
@@ -177,9 +193,12 @@ last_disproven_s(const struct backup_facts *facts)
 	return 0;
 }
 
-/* Returns when a failed proof has made a new backup due, or 0.  After a second
- * failure in a row the cause is lasting, and more backups would only fill the
- * storage. */
+/*
+ * Returns the time since which a new backup is due because the last one has
+ * failed its trial restore, or 0. After two such failures in a row no extra
+ * backup is due, because the cause persists, and more backups would only fill
+ * the storage.
+ */
 static int64_t
 disproven_s(const struct backup_facts *facts)
 {
@@ -219,7 +238,10 @@ decide_backup_work(const struct backup_facts *facts)
 		.failing_s = has_failed ? result.failing_s : 0,
 		.node = result.node };
 
-	/* The other phases restart the servers, or change their catalog. */
+	/*
+	 * During an upgrade, back up only in the phase UPGRADE_APPLIED, because
+	 * the other phases restart the servers or change their system catalog.
+	 */
 	if (facts->config.is_off || facts->now_s < turn.due_s ||
 	    (upgrade_state_is_open(facts->upgrade) &&
 		facts->upgrade.phase != UPGRADE_APPLIED) ||
@@ -257,10 +279,12 @@ last_break_s(const struct backup_facts *facts)
 	return break_s;
 }
 
-/* Returns the start of the oldest full backup that --keep asks for, or 0 if
- * there are too few.  The one that a restore or an upgrade has caused is an
- * extra one.  The count begins at the newest proven backup, so that a backup
- * displaces none before its proof. */
+/*
+ * Returns the start of the oldest full backup that --keep asks for, or 0 if
+ * there are too few. The first full backup after a restore or an upgrade
+ * (break_s) is not counted. The count begins at the newest backup that has
+ * passed its trial restore, so that an untested backup causes no deletion.
+ */
 static int64_t
 counted_since_s(const struct backup_facts *facts, int64_t break_s)
 {
@@ -286,9 +310,12 @@ counted_since_s(const struct backup_facts *facts, int64_t break_s)
 	return 0;
 }
 
-/* A backup from before a restore or an upgrade stays until the schedule alone
- * would have replaced it, and for at least a day, because a second try needs
- * it. */
+/*
+ * Returns true if a backup from before the last restore or upgrade (break_s)
+ * must still be kept. It stays until the schedule alone would have replaced it,
+ * and for at least a day after break_s, because a second attempt at the restore
+ * needs it.
+ */
 static bool
 outlasts_break(const struct backup_facts *facts, const struct backup *backup,
     int64_t break_s)
@@ -321,7 +348,10 @@ kept_since_s(const struct backup_facts *facts)
 	return since_s;
 }
 
-/* Without regard to the backups that are based on it. */
+/*
+ * Returns true if the backup itself is no longer needed. The caller must still
+ * check whether a needed backup is based on it.
+ */
 static bool
 is_obsolete(const struct backup_facts *facts, const struct backup *backup,
     int64_t since_s)
@@ -335,13 +365,19 @@ is_obsolete(const struct backup_facts *facts, const struct backup *backup,
 		       (last->ended_s == 0 || last->failure[0] != '\0');
 	if (backup->pinned_s > facts->now_s)
 		return false;
-	/* A recent unfinished backup is deleted only if our last attempt began
-	 * it, because the site's own job may still be writing it. */
+	/*
+	 * A recent unfinished backup is deleted only if GaussHA's last attempt
+	 * began it, because the administrator's own job may still be writing
+	 * it.
+	 */
 	return backup->status == BACKUP_FAILED || backup->start_s < since_s ||
 	       (backup->status == BACKUP_UNFINISHED && is_of_last_attempt);
 }
 
-/* A parent is older than its child, and so comes before it. */
+/*
+ * Returns true if backup is based on ancestor, directly or indirectly. Both are
+ * elements of the catalog, in which a parent comes before its child.
+ */
 static bool
 descends_from(const struct backup *backup, const struct backup *ancestor)
 {
@@ -373,7 +409,10 @@ decide_backup_deletes(
 	return true;
 }
 
-/* After a restore, a newer backup can begin at a lower position. */
+/*
+ * All backups are examined, because after a restore a newer backup can begin at
+ * a lower WAL position than an older one.
+ */
 struct lsn
 decide_backup_oldest_wal(
     const struct backup_facts *facts, const struct backup **ret_unknown)

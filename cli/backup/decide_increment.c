@@ -9,8 +9,11 @@
 
 #define DAY_S (24 * 3600)
 
-/* gs_probackup would also take a backup that is not validated, or one from the
- * future. */
+/*
+ * Returns true if only failed or unfinished backups follow this one. Otherwise
+ * gs_probackup could choose a later one as the base, even one that is not
+ * validated or is dated in the future.
+ */
 static bool
 is_last(const struct backup_catalog *catalog, const struct backup *backup)
 {
@@ -21,7 +24,11 @@ is_last(const struct backup_catalog *catalog, const struct backup *backup)
 	return true;
 }
 
-/* An increment follows the preceding good backup. */
+/*
+ * Returns the full backup with which this backup's chain begins. That is the
+ * nearest good full backup, because an incremental backup is based on the
+ * preceding good one.
+ */
 static const struct backup *
 full_of(const struct backup_catalog *catalog, const struct backup *backup)
 {
@@ -43,7 +50,10 @@ may_follow(const struct backup_facts *facts, const struct backup *base,
 		return why_fail(why, "there is no sound backup to build on");
 	if (base->start_s >= MAX(facts->scheduled_s, facts->config.since_s))
 		return why_fail(why, "it is not the daily one");
-	/* Half a day allows for a backup that was late. */
+	/*
+	 * Subtract half a day, so that a full backup that started late does not
+	 * postpone the next one by a day.
+	 */
 	if (days <= 1 || facts->now_s - full_of(catalog, base)->start_s >=
 			     days * DAY_S - DAY_S / 2)
 		return why_fail(why, "a full one is due");

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_increment.h - whether the next backup may be an increment.  Pure.
+ * decide_increment.h - whether the next backup may be incremental. Pure.
  *
- * gs_probackup bases an increment on the newest backup, and takes from it every
- * page that this server has not changed.  It cannot tell whether that backup
- * has changes that a failover has discarded, because openGauss has only one
- * timeline.  So a chain ends with its term, and with its node's data.
+ * gs_probackup bases an incremental backup on the newest backup, and takes from
+ * that every page that this server has not changed. It cannot tell whether the
+ * base has changes that a failover has discarded, because openGauss has only
+ * one timeline. So a chain of incremental backups ends when the term changes,
+ * or when the data is another node's or has been rebuilt.
  */
 #ifndef CLI_BACKUP_DECIDE_INCREMENT_H
 #define CLI_BACKUP_DECIDE_INCREMENT_H
@@ -14,8 +15,10 @@ struct backup;
 struct backup_facts;
 struct why;
 
-/* Returns the base of the increment.  Otherwise returns NULL, and sets *why to
- * the reason for a full backup.  origin is that of backup_increment_origin().
+/*
+ * Returns the backup on which an incremental backup may be based. Otherwise
+ * returns NULL, and sets *why to the reason for a full backup. origin is the
+ * result of backup_increment_origin().
  */
 const struct backup *decide_increment_base(
     const struct backup_facts *facts, const char *origin, struct why *why);

@@ -10,7 +10,9 @@
 
 #define ID_MAX 24
 
-/* A backup from before a restore or an upgrade cannot replay the present WAL.
+/*
+ * A backup from before a restore or an upgrade is not tested, because the
+ * current WAL cannot be replayed onto it.
  */
 const struct backup *
 decide_proving_backup(const struct backup_facts *facts)
@@ -57,8 +59,11 @@ note_miss(struct backup_proving *state, int64_t now_s, const char *reason)
 	backup_text_append(state->failure, reason);
 }
 
-/* Another backup or another directory is tried at once, and so is a node that
- * has lacked room an hour ago. */
+/*
+ * Earlier failed attempts are forgotten if there is a new backup or another
+ * directory for trial restores. A node that lacked disk space may try again
+ * after BACKUP_RETRY_S.
+ */
 struct backup_proving
 decide_proving_state(const struct backup_facts *facts)
 {
@@ -94,7 +99,10 @@ id_text(int64_t id, char ret_text[ID_MAX])
 	return ret_text;
 }
 
-/* Lists the nodes that are not known to lack room, and returns their number. */
+/*
+ * Lists the nodes that are not known to lack disk space for a trial restore,
+ * and returns their number.
+ */
 static size_t
 find_candidates(const struct backup_facts *facts,
     const struct backup_proving *state, struct run_node ret_nodes[])
@@ -109,7 +117,11 @@ find_candidates(const struct backup_facts *facts,
 	return n;
 }
 
-/* The primary also leaves the proof to a standby that is being rebuilt. */
+/*
+ * Returns this node's role for the trial restore. The primary is chosen only if
+ * it is the sole candidate, so it waits even for a standby that is being
+ * rebuilt.
+ */
 static enum backup_role
 role_of(const struct backup_facts *facts, const struct backup_proving *state)
 {
@@ -130,7 +142,11 @@ role_of(const struct backup_facts *facts, const struct backup_proving *state)
 	return BACKUP_ROLE_NONE;
 }
 
-/* Each round among nodes that lack room begins with the standbys again. */
+/*
+ * Returns since when the trial restore is due. That time moves on after a node
+ * has lacked disk space, so that in each new round the standbys try before the
+ * primary.
+ */
 static int64_t
 due_since_s(const struct backup *backup, const struct backup_proving *state)
 {
@@ -157,7 +173,10 @@ decide_proving_is_due(const struct backup_facts *facts)
 		       .node = state.node });
 }
 
-/* Returns false if the list of such nodes is full. */
+/*
+ * Records that this node lacks disk space for the trial restore. Returns false
+ * if the list of such nodes is full.
+ */
 static bool
 note_no_room(const struct backup_facts *facts, struct backup_proving *state,
     const char *reason)

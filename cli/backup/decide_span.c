@@ -10,8 +10,10 @@
 
 #define NEVER INT64_MAX
 
-/* Finds the last restore up to this time; its time is 0 if there is none.  The
- * notes come first in the archive's list. */
+/*
+ * Finds the last restore up to this time; the result's time is 0 if there is
+ * none. In the archive's list, the notes of restores come before the WAL files.
+ */
 static struct archived_file
 last_restore(const struct choice_facts *facts, time_t time_s)
 {
@@ -34,8 +36,8 @@ last_restore(const struct choice_facts *facts, time_t time_s)
 
 /*
  * Returns the last time before the first gap in the WAL after a backup, or
- * NEVER.  A backup contains its WAL up to stop_lsn.  Files from before the last
- * restore may belong to an abandoned history, so they show no gap.
+ * NEVER. A backup contains its WAL up to stop_lsn. A file from before the last
+ * restore is no evidence of a gap, because that restore may have abandoned it.
  */
 static time_t
 gap_after(const struct choice_facts *facts, const struct backup *backup)
@@ -75,9 +77,13 @@ next_restore(const struct choice_facts *facts)
 		   : next_s;
 }
 
-/* Returns how far the archive has the history of facts->time_s, or NEVER if it
- * goes on or that is unknown.  The stop for a restore archives nothing, so the
- * last commits before it are only in the nodes' kept copies. */
+/*
+ * If a later restore has abandoned the WAL of facts->time_s, returns the time
+ * up to which that WAL was archived. Returns NEVER if there is no later
+ * restore, or if the time is unknown. The database archives nothing when it
+ * stops for a restore, so its last commits are only in the data directories
+ * that the nodes have kept.
+ */
 static time_t
 history_end(const struct choice_facts *facts)
 {
@@ -97,8 +103,11 @@ history_end(const struct choice_facts *facts)
 	return end_s != 0 ? MAX(end_s, target_s) : NEVER;
 }
 
-/* Returns the end of the files that follow a backup in the history of
- * facts->time_s.  The present history goes on, unless it has a gap. */
+/*
+ * Returns where the unbroken series of WAL files after a backup ends, among the
+ * files of the period between restores that contains facts->time_s. Since the
+ * last restore, the series counts as endless unless it has a gap.
+ */
 static struct wal_end
 end_after(const struct choice_facts *facts, const struct backup *backup)
 {
@@ -123,8 +132,11 @@ end_after(const struct choice_facts *facts, const struct backup *backup)
 	return end;
 }
 
-/* Returns the newest backup that began since begin_s and ended before end_s.
- * Its time is rounded down, so a backup of the same second may be too late. */
+/*
+ * Returns the newest usable backup that began at or after begin_s and ended
+ * before end_s. A backup's end is rounded down to a second, so one that ends in
+ * the second end_s may be too late, and is excluded.
+ */
 static const struct backup *
 newest_between(const struct choice_facts *facts, enum backup_problem worst,
     time_t begin_s, time_t end_s)
@@ -141,10 +153,12 @@ newest_between(const struct choice_facts *facts, enum backup_problem worst,
 }
 
 /*
- * openGauss has no timelines, and would replay the WAL of one history into a
- * backup of another. A backup from before a restore is part of the history
- * after it only if it ended before that restore's target. Even then the archive
- * lacks that history if the restore has gone back beyond a still earlier one.
+ * Returns the newest backup onto which the WAL of facts->time_s can be
+ * replayed. openGauss has no timelines, so it would not notice WAL from a
+ * history that a restore has abandoned. A backup from before a restore fits the
+ * WAL after that restore only if the backup ended before the restore's target.
+ * Even then the archive lacks the needed WAL if that target lies before a still
+ * earlier restore.
  */
 static const struct backup *
 newest_in_history(const struct choice_facts *facts, enum backup_problem worst)
@@ -166,8 +180,10 @@ newest_in_history(const struct choice_facts *facts, enum backup_problem worst)
 	return backup;
 }
 
-/* An older backup needs all the WAL that a newer one needs, so it cannot get
- * around a gap. */
+/*
+ * No older backup is tried after a gap in the archive, because it needs all the
+ * WAL that a newer one needs.
+ */
 struct backup_choice
 decide_restore_backup(const struct choice_facts *facts)
 {
@@ -207,7 +223,10 @@ decide_restore_backup(const struct choice_facts *facts)
 	return choice;
 }
 
-/* Returns the next time at which the choice can be another one. */
+/*
+ * Returns the next time after facts->time_s for which decide_restore_backup()
+ * may give another result.
+ */
 static time_t
 next_change(const struct choice_facts *facts, const struct backup *chosen)
 {
@@ -229,8 +248,11 @@ is_doubtful(const struct choice_facts *facts, const struct backup *backup)
 	return backup_problem_of(facts->catalog, backup) != BACKUP_PROBLEM_NONE;
 }
 
-/* Returns true and sets the limit if the span ends before facts->time_s.  A
- * restore always ends a span, because other rows follow it. */
+/*
+ * Returns true and sets span->limit if the span ends before facts->time_s. A
+ * restore always ends a span, because the data after it does not continue the
+ * data before it.
+ */
 static bool
 ends_span(const struct choice_facts *facts, const struct backup_choice *choice,
     struct backup_span *span)

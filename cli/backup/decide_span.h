@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_span.h - which backup leads to a time, and the spans of time to which
- * one leads.  The spans are computed from the choice, so gaussha backup list
- * shows no time that gaussha restore --to refuses.  Pure.
+ * decide_span.h - which backup can restore the database to a given time, and
+ * which time spans can be restored. The spans are computed from that choice, so
+ * gaussha backup list shows no time that gaussha restore --to refuses. Pure.
  */
 #ifndef CLI_BACKUP_DECIDE_SPAN_H
 #define CLI_BACKUP_DECIDE_SPAN_H
@@ -18,11 +18,18 @@ struct wal_ends;
 struct choice_facts {
 	const struct backup_catalog *catalog;
 	const struct archived_wal *archive;
-	unsigned release;      /* of openGauss */
-	time_t last_restore_s; /* the archive may not have its note; 0: none */
+	unsigned release; /* release number of openGauss */
+	/*
+	 * The time of the last restore, or 0. The archive's own note of it may
+	 * be missing.
+	 */
+	time_t last_restore_s;
 	time_t time_s, now_s;
-	/* NULL also permits the times between the last archived commit and the
-	 * archiving of its file.  A restore tries those, and warns. */
+	/*
+	 * Where the archived WAL ends. If this is NULL, the times between the
+	 * last archived commit and the archiving of its file are also
+	 * permitted; gaussha restore tries those, with a warning.
+	 */
 	const struct wal_ends *ends;
 };
 
@@ -31,21 +38,29 @@ enum choice_verdict {
 	CHOICE_NO_BACKUP,
 	CHOICE_FUTURE,
 	CHOICE_TOO_EARLY,
-	/* All earlier backups may have commits that a restore has removed. */
+	/*
+	 * All backups before the time may contain commits that a restore has
+	 * since removed.
+	 */
 	CHOICE_AFTER_RESTORE,
-	CHOICE_AFTER_GAP,  /* the archive lacks a file on the way */
-	CHOICE_UNARCHIVED, /* a restore has ended that history before it was
-			      archived */
+	/* The archive lacks a WAL file between the backup and the time. */
+	CHOICE_AFTER_GAP,
+	/* A restore discarded the WAL of that time before it was archived. */
+	CHOICE_UNARCHIVED,
 };
 
 struct backup_choice {
 	enum choice_verdict verdict;
-	const struct backup *backup; /* NULL unless it is made */
-	time_t restore_s;            /* the last restore up to the time, or 0 */
+	/* NULL unless the verdict is CHOICE_MADE. */
+	const struct backup *backup;
+	time_t restore_s; /* the last restore up to time_s, or 0 */
 };
 
-/* Chooses the newest good backup from which the WAL leads to the time.  A
- * backup whose proof has failed is chosen only if no other one does. */
+/*
+ * Chooses the newest good backup from which the archived WAL reaches
+ * facts->time_s. A backup whose trial restore has failed is chosen only if no
+ * other one can be used.
+ */
 struct backup_choice decide_restore_backup(const struct choice_facts *facts);
 
 enum span_limit {
@@ -56,18 +71,23 @@ enum span_limit {
 };
 
 struct backup_span {
-	time_t from_s, until_s; /* both belong to it */
+	time_t from_s, until_s; /* both are included */
 	enum span_limit limit;
-	bool is_doubtful; /* the proofs of its backups have failed */
+	/* The backups for this span have failed their trial restore. */
+	bool is_doubtful;
 };
 
-/* Finds the first span that begins after this time, or continues beyond it.
- * Returns false if there is none.  Ignores facts->time_s. */
+/*
+ * Finds the first restorable time span that begins after after_s, or continues
+ * beyond it. Returns false if there is none. Ignores facts->time_s.
+ */
 bool decide_span_after(const struct choice_facts *facts, time_t after_s,
     struct backup_span *ret_span);
 
-/* Returns the last time of the present history that the archive alone provably
- * restores, or INT64_MAX if that is unknown. */
+/*
+ * Returns the latest time since the last restore that can provably be restored
+ * from the archive alone, or INT64_MAX if that is unknown.
+ */
 time_t decide_span_present_reach(const struct choice_facts *facts);
 
 /* Returns when the last WAL file was archived, or 0. */

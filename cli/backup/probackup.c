@@ -13,7 +13,10 @@
 #define THREADS_MIN 2
 #define THREADS_MAX 8
 
-/* Half of the processors remain for the server. */
+/*
+ * Uses half of the processors, within the limits, so that the other half
+ * remains for the server.
+ */
 const char *
 probackup_threads_option(char ret_option[PROBACKUP_OPTION_MAX])
 {
