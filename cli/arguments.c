@@ -89,8 +89,10 @@ parse_local_access(struct arguments *arguments, const char *value)
 	       strcmp(value, "all") == 0;
 }
 
-/* Adds every value that consists of the characters of an IP address with a
- * prefix length.  The resource agent validates the rest. */
+/*
+ * Appends a value of --vip to the list. Only its characters are checked here;
+ * the resource agent validates the address and its prefix length.
+ */
 static bool
 parse_vip(struct arguments *arguments, const char *value)
 {
@@ -110,8 +112,11 @@ parse_port(struct arguments *arguments, const char *value)
 	return conf_file_port(value, &arguments->port);
 }
 
-/* pooler_check() validates the value, because the message here would repeat a
- * password. */
+/*
+ * Stores a value of --pooler without validating it, because the error message
+ * here would quote the value, which may contain a password. pooler_check()
+ * validates it later.
+ */
 static bool
 parse_pooler(struct arguments *arguments, const char *value)
 {
@@ -332,7 +337,10 @@ accepted_by(const struct subcommand *subcommand)
 	       ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_DRY_RUN);
 }
 
-/* argument: "--to" or "--to=n2".  Returns NULL for an unknown option. */
+/*
+ * Finds an option of the subcommand, given as "--to" or "--to=n2". Returns NULL
+ * if the subcommand has no such option.
+ */
 static const struct argument_row *
 find_option(const struct subcommand *subcommand, const char *argument)
 {
@@ -396,7 +404,7 @@ parse_option(const struct subcommand *subcommand, char *const argv[], int left,
 	return nparsed;
 }
 
-/* Returns true for the operand "-- COMMAND...". */
+/* Returns true if the subcommand's usage is "-- COMMAND...". */
 static bool
 accepts_command(const struct subcommand *subcommand)
 {
@@ -404,7 +412,7 @@ accepts_command(const struct subcommand *subcommand)
 	       strncmp(subcommand->operand, "--", 2) == 0;
 }
 
-/* Returns true for an operand such as "OLD NEW". */
+/* Returns true if the subcommand takes two operands, such as "OLD NEW". */
 static bool
 has_two_operands(const struct subcommand *subcommand)
 {
@@ -412,7 +420,9 @@ has_two_operands(const struct subcommand *subcommand)
 	       strchr(subcommand->operand, ' ') != NULL;
 }
 
-/* Returns true for an operand such as "NODE...". */
+/*
+ * Returns true if the subcommand takes a list of operands, such as "NODE...".
+ */
 static bool
 accepts_many_operands(const struct subcommand *subcommand)
 {
@@ -532,8 +542,10 @@ arguments_parse(const struct subcommand *subcommand, int argc,
 	return true;
 }
 
-/* Returns the ASCII equivalent of the full-width character in these three bytes
- * of UTF-8, or 0 if it is none. */
+/*
+ * Returns the ASCII equivalent of the full-width character in these three bytes
+ * of UTF-8, or 0 if they are not such a character.
+ */
 static char
 narrow_form(const unsigned char *at)
 {

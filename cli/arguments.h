@@ -80,8 +80,12 @@ enum option {
 _Static_assert(OPTIONS_COUNT <= 64, "each option needs a bit of a uint64_t");
 
 struct arguments {
-	const char *operand; /* "" if not given, like all texts below */
-	const char *second;  /* the second operand */
+	/*
+	 * The first operand. It is "" if not given, like the texts below unless
+	 * noted.
+	 */
+	const char *operand;
+	const char *second; /* the second operand */
 	/* All operands of a subcommand that takes "NODE...". */
 	unsigned noperands;
 	const char *operands[OPERANDS_OTHER_MAX];
@@ -98,12 +102,13 @@ struct arguments {
 	const char *off;    /* name of a node */
 	/* addresses, separated by blanks */
 	char vip[ARGUMENTS_VIP_MAX];
-	const char *node, *from; /* node names; from may be a release */
+	/* Names of nodes; --from may also name a GaussHA version. */
+	const char *node, *from;
 	const char *database;
 	const char *addr;                              /* addresses */
 	const char *password_file, *datadir, *archive; /* paths */
 	unsigned port;                                 /* of a new database */
-	const char *sha256;   /* of the archive, in hexadecimal */
+	const char *sha256;   /* checksum of --archive, in hexadecimal */
 	unsigned tolerance_s; /* 0 if not given */
 	unsigned timeout_s;
 	unsigned wait_s;                 /* 0 if not given */
@@ -112,8 +117,8 @@ struct arguments {
 	const char *backups; /* a path; NULL if not given */
 	unsigned npoolers;
 	const char *poolers[POOLERS_MAX]; /* connection strings */
-	unsigned keep;                    /* backups; 0 if not given */
-	const char *at;                   /* a time of day; NULL if not given */
+	unsigned keep;      /* number of backups to keep; 0 if not given */
+	const char *at;     /* a time of day; NULL if not given */
 	const char *proofs; /* "on", "off" or a path; NULL if not given */
 	unsigned full_days, archive_s; /* 0 if not given */
 	bool local, strict, all, to_default;
@@ -134,7 +139,10 @@ struct option_text {
 
 const struct option_text *arguments_option_text(enum option option);
 
-/* Returns true and names the first full-width character, if there is one. */
+/*
+ * Returns true if an argument contains a full-width character, as a Chinese
+ * keyboard types it. *ret_why then names the first one.
+ */
 bool arguments_find_full_width(
     int argc, char *const argv[], struct why *ret_why);
 

@@ -46,14 +46,17 @@ is_same(const struct driver_step *a, const struct driver_step *b)
 	       a->target == b->target;
 }
 
-/* Starts as { 0 }. */
+/* The state of a wait in progress. Initialize it with { 0 }. */
 struct driver_wait {
 	struct driver_step step;
 	struct moment begun, progressed;
 	struct why printed;
 };
 
-/* Shows the wait.  Returns false if its timeout has passed. */
+/*
+ * Updates the progress display of a wait. Returns false if the wait has timed
+ * out.
+ */
 static bool
 note_wait(struct driver_wait *wait, const struct driver_step *step,
     int64_t timeout_ms, const struct why *missing)
@@ -115,11 +118,14 @@ struct drive {
 	bool is_nested;    /* within another command's act */
 	bool has_acted;    /* an act has begun */
 	bool is_described; /* describe() has run for some step */
-	bool is_confirmed; /* the next act is confirmed */
-	bool is_dry;       /* only --dry-run keeps it from applying */
-	bool is_halfway;   /* it has failed, and must be repeated */
+	bool is_confirmed; /* the user has confirmed the next act */
+	/* The command would apply its plan if --dry-run were not given. */
+	bool is_dry;
+	/* The command has failed midway, and must be repeated. */
+	bool is_halfway;
 	unsigned nrepeats;
-	struct moment waited_since; /* start of the last wait, or command */
+	/* When the last wait began, or the command if it has not waited. */
+	struct moment waited_since;
 };
 
 /* True once this process has changed something, even in an earlier driver
@@ -172,7 +178,10 @@ advise(const struct drive *drive, const struct driver_step *step)
 		interrupt_advise(INTERRUPT_UNCHANGED);
 }
 
-/* Returns DRIVER_WAIT only after the timeout. */
+/*
+ * Polls until decide() returns something other than DRIVER_WAIT, and returns
+ * that step. Returns DRIVER_WAIT only after the timeout.
+ */
 static struct driver_step
 await_end(struct drive *drive, struct driver_step step, struct why *why)
 {
@@ -255,8 +264,10 @@ ask(struct drive *drive, const struct driver_step *step, struct why *why)
 	return CONSENT_NONE;
 }
 
-/* Updates the mark of unfinished.h.  A nested command keeps the outer command's
- * mark. */
+/*
+ * Updates the stored mark that this command is unfinished (see unfinished.h). A
+ * nested command leaves the outer command's mark alone.
+ */
 static void
 note(const struct drive *drive, enum unfinished_event event)
 {
@@ -354,8 +365,10 @@ driver_only_describes(const struct arguments *arguments, const char *plan)
 	return arguments->dry_run;
 }
 
-/* Checks for root and takes the lock.  Other users skip the lock, because they
- * cannot open its file. */
+/*
+ * Checks for root if the command needs it, and takes the cluster lock. Users
+ * other than root skip the lock, because they cannot open its file.
+ */
 static bool
 may_begin(const struct drive *drive, struct why *why)
 {

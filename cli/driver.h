@@ -27,81 +27,110 @@ struct arguments;
 
 /* The result of decide().  Each comment says what *why must contain. */
 enum driver_verdict {
-	DRIVER_REFUSE, /* the error; "" if the command has printed it */
-	DRIVER_WAIT,   /* what is missing; also the error after the timeout */
-	DRIVER_ACT,    /* ignored */
-	DRIVER_DONE,   /* the last line of the output, or "" */
+	/* *why: the error, or "" if the command has printed it. */
+	DRIVER_REFUSE,
+	/* *why: what is awaited; it becomes the error after the timeout. */
+	DRIVER_WAIT,
+	DRIVER_ACT,  /* *why is ignored */
+	DRIVER_DONE, /* *why: the last line of the output, or "" */
 };
 
 struct driver_step {
 	enum driver_verdict verdict;
-	/* The command's own numbers, such as an enum and a node.  They identify
-	 * the step: the driver gives up if the same act is due four times in a
-	 * row, and another wait starts the timeout again. */
+	/*
+	 * Two numbers that the command chooses to identify the step, such as an
+	 * enum value and a node's index. The driver gives up if decide()
+	 * returns the same act four times in a row. A wait with other numbers
+	 * restarts the timeout.
+	 */
 	unsigned action, target;
-	/* If not NULL, these replace the command's texts for this step, also
-	 * before the first act.  An empty prefix is omitted. */
+	/*
+	 * If not NULL, these replace the members of the same names in struct
+	 * driver_command for this step, even before the first act. If
+	 * unfinished is "", an error gets no prefix.
+	 */
 	const char *advice, *unfinished;
-	bool is_harmless; /* a failure leaves nothing that must be finished */
+	/* If this step fails, the user need not repeat the command. */
+	bool is_harmless;
 
 	/* For DRIVER_ACT. */
-	bool asks;        /* calls describe() first, even after earlier acts */
-	bool keeps_facts; /* the next step is decided without observe() */
-	bool is_last;     /* the command is done after this act */
+	/* Call describe() before this act, even if it is not the first. */
+	bool asks;
+	/* After this act, call decide() without calling observe() first. */
+	bool keeps_facts;
+	bool is_last; /* the command is done after this act */
 
 	/* For DRIVER_WAIT. */
-	int64_t timeout_ms; /* 0: the option --timeout */
-	int percent;        /* a rise starts the timeout again */
-	/* Prints *why with the seconds of the wait, whenever it changes.  Also
-	 * for DRIVER_DONE. */
+	int64_t timeout_ms; /* 0 means the value of --timeout */
+	/* Progress of the wait; each increase restarts the timeout. */
+	int percent;
+	/*
+	 * Print *why and the seconds waited whenever the text of *why changes.
+	 * This member also applies to DRIVER_DONE.
+	 */
 	bool is_printed;
 };
 
 /* What has happened since the command was typed. */
 struct driver_attempt {
-	bool applies; /* false: only the plan is shown */
+	bool applies; /* false if the plan is only shown, not carried out */
 	bool asks;    /* applies is set, and --yes was not given */
 	unsigned nacts;
 	/* The last completed act, or zeros.  decide() uses it to choose the
 	 * next step if an act's effect cannot be observed.  Such an act must be
 	 * repeatable. */
 	struct driver_step last;
-	bool has_waited; /* the timeout of the present wait has passed */
+	bool has_waited; /* the current wait has timed out */
 };
 
 /* The confirmation prompt.  describe() receives it with the defaults shown
  * below. */
 struct driver_question {
-	struct summary summary; /* nothing is asked if it stays empty */
-	char text[WHY_MAX];     /* "Make this change? Type yes:" */
-	const char *word;       /* "yes" */
-	struct why declined;    /* SUMMARY_DECLINED */
+	/* The list of changes. If it stays empty, the user is not asked. */
+	struct summary summary;
+	char text[WHY_MAX];  /* "Make this change? Type yes:" */
+	const char *word;    /* "yes" */
+	struct why declined; /* SUMMARY_DECLINED */
 	/* The line after a plan that is not applied, or NULL. */
 	const char *unapplied;
-	/* Unless this is set, the driver observes and decides again after the
-	 * answer, because the user may take hours to answer. */
+	/*
+	 * If false, the driver calls observe() and decide() again after the
+	 * user has answered, which may take hours.
+	 */
 	bool keeps_facts;
 };
 
-/* The functions get the state that was passed to driver_run().  Those of type
- * bool return false and set *why to end the command. */
+/*
+ * A command that the driver runs. Its functions receive the state that was
+ * passed to driver_run(). Those of type bool return false and set *why to end
+ * the command.
+ */
 struct driver_command {
-	const char *name; /* as other administrators see it: "adopt --undo" */
+	/* The name shown to other administrators, such as "adopt --undo". */
+	const char *name;
 	/* The error for a user other than root; NULL admits every user. */
 	const char *needs_root;
-	enum cluster_lock_scope lock; /* taken only if the command applies */
-	const char *examining; /* shown during observe(); NULL: the default */
+	/* The lock is not taken if the plan is only shown. */
+	enum cluster_lock_scope lock;
+	/* Progress text during observe(); NULL for the default. */
+	const char *examining;
 	/* Two texts that apply from the first act on.  advice is printed at
 	 * Ctrl-C; NULL means INTERRUPT_RESUME.  unfinished is the prefix of an
 	 * error, or NULL. */
 	const char *advice, *unfinished;
-	bool goes_on;     /* after an interruption the cluster finishes it */
-	unsigned poll_ms; /* during a wait; 0 for 500 */
+	/*
+	 * The cluster completes the change even if the command is interrupted.
+	 */
+	bool goes_on;
+	unsigned poll_ms; /* polling interval during a wait; 0 for 500 */
 
 	/* Reads the facts into the state, and changes nothing else.  May be
 	 * NULL. */
 	bool (*observe)(void *state, struct why *why);
-	/* Pure.  NULL for a command with a single act. */
+	/*
+	 * Chooses the next step, without side effects. NULL for a command with
+	 * a single act.
+	 */
 	struct driver_step (*decide)(const void *state,
 	    const struct driver_attempt *attempt, struct why *why);
 	/* Prints the plan and fills in the question, before the first act.  It
@@ -124,15 +153,20 @@ int driver_run(const struct driver_command *command, void *state,
 bool driver_reach(const struct driver_command *command, void *state,
     const struct arguments *arguments, bool applies, struct why *why);
 
-/* Fails with this error unless the user is root.  It replaces needs_root in
- * commands that do not use driver_run(). */
+/*
+ * Returns false and copies error to *why unless the user is root. Commands that
+ * do not use driver_run() call it instead of setting needs_root.
+ */
 bool driver_require_root(const char *error, struct why *why);
 
 /* Implements --dry-run for commands that do not use driver_run(): if the option
  * is given, prints the plan and returns true. */
 bool driver_only_describes(const struct arguments *arguments, const char *plan);
 
-/* Returns DRIVER_DONE, DRIVER_REFUSE, or DRIVER_WAIT with a timeout_ms. */
+/*
+ * A callback for driver_await(). The step that it returns is DRIVER_DONE,
+ * DRIVER_REFUSE, or DRIVER_WAIT with a timeout_ms.
+ */
 typedef struct driver_step driver_poll(void *context, struct why *why);
 
 /* Polls within an act until look() stops returning DRIVER_WAIT or its timeout
@@ -141,12 +175,17 @@ typedef struct driver_step driver_poll(void *context, struct why *why);
 bool driver_await(
     const char *what, driver_poll *look, void *context, struct why *why);
 
-/* Returns DRIVER_DONE, DRIVER_REFUSE or DRIVER_WAIT. */
+/*
+ * A callback for driver_repeat(). Returns DRIVER_DONE, DRIVER_REFUSE or
+ * DRIVER_WAIT.
+ */
 typedef enum driver_verdict driver_try(void *context, struct why *why);
 
-/* A wait that the caller shows itself, or not at all.  Calls attempt at least
- * once, and again every poll_ms while it returns DRIVER_WAIT.  Returns its last
- * verdict, which is DRIVER_WAIT after the timeout.  Only attempt sets *why. */
+/*
+ * Calls attempt() at least once, and again every poll_ms while it returns
+ * DRIVER_WAIT. Shows no progress. Returns the last verdict, which is
+ * DRIVER_WAIT after the timeout. Only attempt() sets *why.
+ */
 enum driver_verdict driver_repeat(driver_try *attempt, void *context,
     unsigned poll_ms, int64_t timeout_ms, struct why *why);
 

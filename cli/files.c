@@ -14,7 +14,10 @@
 #include "lib/own_files.h"
 #include "lib/why.h"
 
-/* Returns the descriptor, or -1 and errno. */
+/*
+ * Locks the named file with this fcntl() command. Returns its descriptor, or -1
+ * and errno.
+ */
 static int
 take_lock(const char *name, int command, struct why *why)
 {
@@ -68,7 +71,7 @@ is_link(int directory, const char *name)
 	       S_ISLNK(st.st_mode);
 }
 
-/* Opens a directory within another, and closes the latter. */
+/* Opens the subdirectory name of the directory above, and closes above. */
 static int
 enter(int above, const char *name)
 {

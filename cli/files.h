@@ -13,11 +13,14 @@
 
 struct why;
 
-/* Waits for the lock. */
+/* Takes the named lock, and waits while another process holds it. */
 bool file_await_lock(const char *name, struct why *why);
 
-/* Does not wait.  Returns a descriptor that holds the lock until it is closed,
- * or -1 and errno: EAGAIN if another process has the lock. */
+/*
+ * Takes the named lock without waiting. Returns a descriptor that holds the
+ * lock until it is closed, or -1 and errno: EAGAIN if another process has the
+ * lock.
+ */
 int file_try_lock(const char *name, struct why *why);
 
 /* Opens the directory of a file that root writes for another user.  That user

@@ -30,7 +30,10 @@ follow_print_progress(struct moment begun, const struct why *why)
 	last_printed = moment_now();
 }
 
-/* The lines become rarer during a long wait, such as a rebuild. */
+/*
+ * The interval between progress lines grows during a long wait, such as a
+ * rebuild.
+ */
 bool
 follow_is_silent(struct moment begun)
 {
@@ -56,7 +59,10 @@ struct followed_move {
 	bool is_answered;
 };
 
-/* Waits also if the keeper does not answer, which may be temporary. */
+/*
+ * Polls the progress of a promotion. Keeps waiting if the keeper does not
+ * answer, because that may be temporary.
+ */
 static enum driver_verdict
 poll_move(void *context, struct why *why)
 {
@@ -155,7 +161,10 @@ explain_pause(
 		    timeout_s);
 }
 
-/* A change of the record, whose request is repeated. */
+/*
+ * A request to change the keepers' record, which is repeated until it has taken
+ * effect.
+ */
 struct record_change {
 	const struct request *request;
 	unsigned npolls;
@@ -235,7 +244,8 @@ follow_rearm(const struct request *request, unsigned timeout_s, struct why *why)
 
 struct seen {
 	char name[64];
-	int64_t number; /* the keeper's number of its last survey */
+	/* Sequence number of the node's last check of its files. */
+	int64_t number;
 	unsigned nnew;
 };
 

@@ -24,21 +24,26 @@ void follow_print_progress(struct moment begun, const struct why *why);
  * print what it waits for. */
 bool follow_is_silent(struct moment begun);
 
-/* Call it at every poll, between progress_begin() and progress_end().  Updates
- * the terminal's line, or prints *awaited if nothing was printed for long. */
+/*
+ * Shows what the caller waits for: updates the terminal's progress line, or
+ * prints *awaited if nothing was printed for a long time. Call it at every
+ * poll, between progress_begin() and progress_end().
+ */
 void follow_show_awaited(
     struct moment begun, const struct why *awaited, int percent);
 
 /*
- * Waits until the move has reached the step target: MOVE_NAMED or
- * MOVE_DONE. Returns false and sets *why if it fails or times out.
+ * Waits until a switchover or forced promotion has reached the step target,
+ * which is MOVE_NAMED or MOVE_DONE. Returns false and sets *why if the
+ * promotion fails or times out.
  */
 bool follow_move(struct move_progress *move, enum move_step target,
     const char *database, unsigned timeout_s, struct why *why);
 
 /*
  * Waits until the keepers have recorded that promotions are paused, or allowed.
- * Repeats the request, because another change of the record can displace it.
+ * Repeats the request meanwhile, because a concurrent change of the keepers'
+ * record can cause it to be dropped.
  */
 bool follow_pause(
     const struct request *request, unsigned timeout_s, struct why *why);

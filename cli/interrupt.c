@@ -77,8 +77,10 @@ end_command(void)
 	write_stderr("\n");
 }
 
-/* The signal handler.  It may also run in a forked child before exec, or in
- * another thread for a second signal; neither must clean up. */
+/*
+ * The signal handler. It skips the cleanup if it runs in a forked child before
+ * exec, or if another thread is already handling a signal.
+ */
 static void
 handle(int number)
 {

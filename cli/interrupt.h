@@ -8,10 +8,10 @@
 #ifndef CLI_INTERRUPT_H
 #define CLI_INTERRUPT_H
 
-/* The advice for a command that cannot be undone. */
+/* The advice after Ctrl-C for a command that cannot be undone. */
 #define INTERRUPT_REPEAT "type the same command again to finish it"
 
-/* The advice before a command's first change, and during a resumable plan. */
+/* The advice after Ctrl-C: before a command's first change, and after it. */
 #define INTERRUPT_UNCHANGED "this attempt has changed nothing"
 #define INTERRUPT_RESUME                                                       \
 	"the completed steps remain in effect; " INTERRUPT_REPEAT

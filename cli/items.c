@@ -8,7 +8,10 @@
 
 #include "cli/setup/plain_text.h"
 
-/* Returns the length of the separators at this position, or of the item. */
+/*
+ * Returns the length of the run of separators at the start of list, or of the
+ * first item if of_separators is false.
+ */
 static size_t
 span(const char *list, bool of_separators)
 {

@@ -23,7 +23,7 @@ bool items_same(const char *a, const char *b);
 
 bool items_have(const char *list, const char *wanted);
 
-/* Appends a blank and the item, or nothing if they do not fit. */
+/* Appends a blank and the item to the list, unless they do not fit. */
 void items_append(char *list, size_t size, const char *item);
 
 /* Appends the item to a list for a sentence, such as "n1, n2". */

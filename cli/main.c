@@ -415,9 +415,11 @@ run_command(int argc, char **argv)
 	return refuse_subcommand(argv[1]);
 }
 
-/* Fails if the output could not be written completely, for example because
- * the disk is full: another program may read the file to which it was
- * redirected. */
+/*
+ * Exits with an error if the output could not be written completely, for
+ * example because the disk is full: another program may read the file to which
+ * the output was redirected.
+ */
 int
 main(int argc, char **argv)
 {

@@ -13,7 +13,7 @@ struct arguments;
 
 #define STATUS_USAGE 2 /* exit status for a usage error */
 
-/* The groups of gaussha help. */
+/* The headings under which gaussha help lists the subcommands. */
 enum purpose {
 	PURPOSE_SET_UP,
 	PURPOSE_INSPECT,
@@ -32,7 +32,7 @@ struct subcommand {
 	 * STATUS_USAGE. */
 	int (*run)(const struct arguments *arguments);
 	enum purpose purpose;
-	const char *description; /* sentences, in lines for a terminal */
+	const char *description; /* help text, already wrapped for a terminal */
 	const char *example;
 };
 

@@ -8,8 +8,10 @@
 #include "lib/run.h"
 #include "lib/why.h"
 
-/* Runs the tool and shows a wait for it, unless the caller already shows a more
- * specific one. */
+/*
+ * Runs the tool and shows "waiting for" with its name, unless the caller
+ * already shows a more specific progress message.
+ */
 static bool
 run_visibly(struct run *tool, struct why *why)
 {

@@ -43,11 +43,16 @@
 	(sizeof(((struct sockaddr_un *)0)->sun_path) -                         \
 	    sizeof("/.s.PGSQL.65535"))
 
-/* The first start replays the copy's WAL. */
+/*
+ * Timeout for starting a server in a copy. It is long, because the first start
+ * replays the copy's WAL.
+ */
 #define START_S 3600
 
-/* Root's environment has no GAUSSHOME. A copy's name begins with its resource's
- * data directory, so use that resource's GAUSSHOME. */
+/*
+ * Returns the GAUSSHOME for a copy. Root's environment has none, so root uses
+ * that of the resource whose data directory is a prefix of the copy's path.
+ */
 static const char *
 find_gausshome(const char *path)
 {
@@ -152,7 +157,10 @@ open_copy(const struct instance *copy, struct why *why)
 	return true;
 }
 
-/* A stop that is not clean loses nothing: the next start replays the WAL. */
+/*
+ * Stops the copy's server. An unclean stop would lose nothing, because the next
+ * start replays the WAL.
+ */
 static bool
 close_copy(const struct instance *copy, struct why *why)
 {

@@ -66,7 +66,10 @@ request_pause(const struct selection *selection, bool paused, struct why *why)
 	return ok;
 }
 
-/* Returns the exit status once every keeper has stored the change. */
+/*
+ * Pauses or resumes promotions, waits until every keeper has stored the change,
+ * and returns the exit status.
+ */
 static int
 pause_set(const char *database, bool paused)
 {

@@ -95,8 +95,10 @@ reload_systemd(struct why *why)
 	return tool_run(argv, &tool, why);
 }
 
-/* Fails if the administrator or another package has installed a service of this
- * name. */
+/*
+ * Installs the placeholder for the service corosync-qdevice. Fails if the
+ * administrator or another package has installed a service of that name.
+ */
 static bool
 quorum_unit_write(struct why *why)
 {
@@ -114,7 +116,10 @@ quorum_unit_write(struct why *why)
 	return reload_systemd(why);
 }
 
-/* Returns true if the service that pcs would start is the placeholder. */
+/*
+ * Returns true if the service corosync-qdevice that pcs would start is
+ * GaussHA's placeholder.
+ */
 static bool
 quorum_unit_is_there(void)
 {
@@ -124,7 +129,10 @@ quorum_unit_is_there(void)
 	       FOUND_OURS;
 }
 
-/* Removes the placeholder, but no other service of this name. */
+/*
+ * Removes GaussHA's placeholder for corosync-qdevice, but not a real service of
+ * that name.
+ */
 static bool
 quorum_unit_remove(struct why *why)
 {
@@ -140,8 +148,9 @@ quorum_unit_remove(struct why *why)
 }
 
 /*
- * An administrator can confirm that a missing node is off, so that this node
- * continues without an arbitrator.
+ * The code of gaussha quorum confirm. With it an administrator confirms that a
+ * missing node is off, so that this node continues without the quorum device's
+ * vote.
  */
 
 #define ANSWER_MS 5000
@@ -186,8 +195,10 @@ put_age(int64_t age_ms, char *ret_text, size_t size)
 		snprintf(ret_text, size, "?");
 }
 
-/* Prints what the administrator has to verify, and what happens if it is
- * wrong. */
+/*
+ * Prints what the administrator must verify before confirming that the node is
+ * off, and what happens if the confirmation is wrong.
+ */
 static void
 print_conditions(const char *node, const struct answer *answer)
 {
@@ -418,7 +429,11 @@ print_next_steps(const char *what)
 	    COROSYNC_FILE_BACKUP);
 }
 
-/* Without a tolerance the device has Corosync's default timeout. */
+/*
+ * Adds the quorum device to the text of corosync.conf. Its timeouts follow from
+ * the cluster's tolerance for stalls; if none is set, the device gets
+ * Corosync's default timeout.
+ */
 static bool
 add_device(const char *gateway, const char *relay, struct why *why)
 {
@@ -470,7 +485,10 @@ stop_service(struct why *why)
 
 typedef bool device_act(struct why *why);
 
-/* Each act can be repeated.  The lists end with NULL. */
+/*
+ * The steps of gaussha quorum enable and disable. Each step is safe to repeat,
+ * and the lists end with NULL.
+ */
 static device_act *const enabling[] = { replace_file, quorum_unit_write,
 	start_service, reload_corosync, NULL };
 static device_act *const disabling[] = { replace_file, reload_corosync,
@@ -482,9 +500,12 @@ struct device_change {
 	device_act *const *acts;
 };
 
-/* Computes the new corosync.conf in "after".  A disable continues even if the
- * device is already gone from the file, provided that the placeholder service
- * remains: it is removed last, so an earlier disable was interrupted. */
+/*
+ * Computes the new corosync.conf in "after". gaussha quorum disable continues
+ * even if the device is already gone from the file, provided that the
+ * placeholder service still exists. That service is removed last, so it shows
+ * that an earlier attempt was interrupted.
+ */
 static bool
 edit_text(void *context, struct why *why)
 {

@@ -12,8 +12,11 @@
 #include "cli/terminal/progress.h"
 #include "lib/why.h"
 
-/* How long to repeat the request.  The keepers refuse it until new
- * synchronous_standby_names have taken effect, which takes some seconds. */
+/*
+ * How long gaussha rearm repeats its request. The keepers refuse the request
+ * until the new synchronous_standby_names are in effect, which takes some
+ * seconds.
+ */
 #define STORED_S 20
 
 int

@@ -24,8 +24,10 @@ enum new_disk {
 	NEW_DISK_FAILED, /* *why is set */
 };
 
-/* Makes Pacemaker start the database again.  By itself it repeats a failed
- * start only after failure-timeout. */
+/*
+ * Makes Pacemaker start the database again now. Otherwise Pacemaker would retry
+ * a failed start only after failure-timeout.
+ */
 static bool
 start_again(const char *database, const char *node, struct why *why)
 {

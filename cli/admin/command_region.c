@@ -27,7 +27,8 @@
 #include "ocf/pacemaker.h"
 
 #define ATTRIBUTE_MS 5000
-#define BEGINS_MS    2000 /* until the keepers have received a request */
+/* Time allowed for a request to reach the keepers. */
+#define BEGINS_MS 2000
 
 #define POLL_MS 100
 
@@ -44,14 +45,15 @@ struct region_job {
 	char name[REQUEST_NAME_MAX]; /* of the database; "" until it is read */
 	struct selection selection;
 	bool has_status;    /* the selection is open */
-	struct why silence; /* why there is no status */
+	struct why silence; /* why the keeper's status is unavailable */
 
 	/* Facts from the first status that the command has read. */
-	bool had_primary; /* this region led, and had a primary */
+	bool had_primary; /* this was the leading region, and had a primary */
 	bool is_resumed;  /* the keepers have the request already */
 	unsigned begun_s;
 
-	bool awaits_copies; /* follow has done all its acts */
+	/* gaussha region follow has sent all its requests, and only waits. */
+	bool awaits_copies;
 };
 
 static int
@@ -189,9 +191,11 @@ print_kept(
 	}
 }
 
-/* How long a refused request is repeated.  A refusal may be temporary: the last
- * message of a region that has just been lost may still count, or a leader is
- * being replaced. */
+/*
+ * How long a refused request is repeated. The keeper's refusal may be
+ * temporary: it may still trust the last message from a region that has just
+ * been lost, or the node that streams from the other region is being replaced.
+ */
 #define REPEAT_MS 5000
 /* The names of kept copies contain a time, and the nodes' clocks may differ by
  * this much. */
@@ -269,9 +273,10 @@ read_first_status(struct region_job *job, struct why *why)
 	    job->name);
 }
 
-/* Refreshes the status.  Returns false if the first status has not been read
- * yet.  A failure is tolerated, because the keeper may be absent for a
- * while. */
+/*
+ * Refreshes the keeper's status, and ignores a failure, because the keeper may
+ * be absent for a while. Returns false only if no status has been read before.
+ */
 static bool
 read_later_status(struct region_job *job)
 {
@@ -298,8 +303,10 @@ ask_for_name(
 	question->keeps_facts = true;
 }
 
-/* True if a switch is in progress. It continues without the command that began
- * it. */
+/*
+ * Returns true if the regions are exchanging their roles. Such a switch
+ * continues even if the command that began it has ended.
+ */
 static bool
 is_switching(const struct status_region *region)
 {
@@ -341,9 +348,11 @@ request_switch(void *context, const struct driver_step *step, struct why *why)
 	return send_region_request(context, REQUEST_REGION_SWITCH, false, why);
 }
 
-/* Call this after the keeper has refused a takeover. Returns true if an
- * earlier, interrupted command has started one, and the region had no primary
- * yet when this command began. */
+/*
+ * Call this after the keeper has refused a takeover. Returns true if the
+ * refusal is harmless: an earlier, interrupted command has already started the
+ * takeover, and the region had no primary yet when this command began.
+ */
 static bool
 was_taking_over(struct region_job *job)
 {
@@ -380,8 +389,11 @@ decide_takeover(
 
 #define TIME_MAX 40
 
-/* Formats the time that was ms before now.  It rounds down, so that the result
- * never promises later commits than are known. */
+/*
+ * Formats the time that was ms before now. Rounds down, so that the message
+ * never claims that this region has more recent commits than it is known to
+ * have.
+ */
 static const char *
 time_before(time_t now, int64_t ms, char text[TIME_MAX])
 {
@@ -509,7 +521,11 @@ struct follow_request {
 	bool is_sent;
 };
 
-/* Repeats the request, because another change of the record can displace it. */
+/*
+ * Requests that this region follow the other one, until the status shows it.
+ * The request is repeated, because a concurrent change of the keepers' record
+ * can cause it to be dropped.
+ */
 static enum driver_verdict
 try_return(void *context, struct why *why)
 {
@@ -565,7 +581,7 @@ act_to_follow(void *context, const struct driver_step *step, struct why *why)
 	return job->awaits_copies;
 }
 
-/* Prints where the nodes have kept their data. */
+/* Prints where each online node has saved its former data directory. */
 static void
 print_copies(const struct region_job *job, bool is_done)
 {
@@ -577,7 +593,7 @@ print_copies(const struct region_job *job, bool is_done)
 	(void)fflush(stdout);
 }
 
-/* Each name is "region VERB". */
+/* The subcommands of gaussha region. Each name has the form "region VERB". */
 static const struct driver_command verbs[] = {
 	{ .name = "region follow",
 	    .advice = CONTINUES,

@@ -66,8 +66,10 @@ is_finished(const struct restart *restart, const struct status_node *node)
 	       !has_waiting_settings(node);
 }
 
-/* Returns true if the node is to be restarted.  --to selects the primary,
- * unless it names that same node. */
+/*
+ * Returns true if the node is to be restarted. The primary is also restarted if
+ * --to names another node.
+ */
 static bool
 is_selected(const struct restart *restart, const struct status_node *node)
 {
@@ -250,7 +252,7 @@ restart_plan_must_wait(
 	return true;
 }
 
-/* Returns "" if the primary is not restarted. */
+/* Returns the primary's node if the plan restarts it, otherwise "". */
 static const char *
 planned_primary(const struct restart_plan *plan)
 {
@@ -325,9 +327,11 @@ decide_turn(const struct restart *restart, const struct restart_plan *plan,
 	return step;
 }
 
-/* Decides the first step.  It waits up to QUIET_MS for a restart or switchover
- * of an interrupted command, which the keepers finish by themselves.  After
- * that the plan is made even if a node is not ready. */
+/*
+ * Decides the first step. First waits up to QUIET_MS until the keepers have
+ * finished any restart or switchover that an interrupted command has left.
+ * After that time the plan is made even if a node is not ready.
+ */
 static struct driver_step
 decide_first(const struct restart *restart,
     const struct driver_attempt *attempt, struct why *why)
@@ -352,9 +356,11 @@ decide_first(const struct restart *restart,
 	return (struct driver_step){ .verdict = DRIVER_DONE };
 }
 
-/* Returns false and sets *why if the restarted node started only with the
- * former values of its settings.  An upgrade ignores this, because gaussha set,
- * the remedy, is refused until the upgrade has ended. */
+/*
+ * Returns false and sets *why if the restarted node could start only by falling
+ * back to the former values of its settings. gaussha upgrade skips this check,
+ * because the remedy, gaussha set, is refused during an upgrade.
+ */
 static bool
 has_new_settings(
     const struct restart *restart, const char *name, struct why *why)
@@ -457,11 +463,11 @@ describe(void *state, const struct driver_attempt *attempt,
 }
 
 /*
- * The note file lets a repeated command skip the nodes that an interrupted one
- * has restarted.  It has a line "NODE BEGAN_US" for each server of
- * restart_plan_note(), and is removed when the command finishes.  It expires,
- * because a much later restart has another reason.  If it is lost, nodes are
- * merely restarted again.
+ * The file that lets a repeated gaussha restart skip the nodes that an
+ * interrupted one has restarted. It has a line "NODE BEGAN_US" for each server
+ * of restart_plan_note(), and is removed when the command finishes. An old file
+ * is ignored, because a much later restart has another purpose. If the file is
+ * lost, nodes are merely restarted again.
  */
 
 #define NOTE_FILE    "%.100s.restart"

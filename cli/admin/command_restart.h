@@ -32,12 +32,16 @@ struct restart_plan {
 
 struct restart {
 	const struct arguments *arguments;
-	const char *command; /* its name, for the history */
-	bool takes_all;      /* also nodes that need no restart */
+	const char *command; /* the calling command's name, for the history */
+	/* Also restart nodes whose settings do not require it. */
+	bool takes_all;
 
 	struct selection selection;
-	/* The plan of earlier, interrupted commands.  Without it, a restart
-	 * that no changed setting requires could not be recognised as done. */
+	/*
+	 * The servers that earlier, interrupted commands planned to restart. If
+	 * no setting requires a restart, only this list shows which servers
+	 * have been restarted already.
+	 */
 	struct restart_plan earlier;
 
 	struct restart_plan plan; /* empty until it has been printed */
@@ -45,12 +49,17 @@ struct restart {
 
 enum restart_action { RESTART_STANDBY = 1, RESTART_PRIMARY };
 
-/* The command's state is a struct restart.  A step's target is an index into
- * the plan. */
+/*
+ * gaussha restart, for driver_run(). Its state is a struct restart, and a
+ * step's target is an index into restart.plan.
+ */
 extern const struct driver_command restart_driver;
 
-/* Returns false and sets *why if the restart would interrupt the service, or
- * leave a standby stopped.  The plan is empty if no node needs a restart. */
+/*
+ * Plans which servers to restart; the plan is empty if none needs it. Returns
+ * false and sets *why if the restart would interrupt the service, or leave a
+ * standby stopped.
+ */
 bool restart_plan_make(const struct restart *restart,
     struct restart_plan *ret_plan, struct why *why);
 
@@ -59,8 +68,11 @@ bool restart_plan_make(const struct restart *restart,
 void restart_plan_describe(
     const struct restart_plan *plan, struct why *ret_why);
 
-/* Returns the plan to store for a repeated command, which reads it into
- * restart->earlier: the present plan plus the other servers of earlier ones. */
+/*
+ * Returns the plan to store in case this command is interrupted: the current
+ * plan, plus the other servers in restart->earlier. The repeated command reads
+ * it into restart->earlier.
+ */
 struct restart_plan restart_plan_note(const struct restart *restart);
 
 /* Returns true and sets *ret_why if a restart or switchover may be in progress,
@@ -68,9 +80,11 @@ struct restart_plan restart_plan_note(const struct restart *restart);
 bool restart_plan_must_wait(
     const struct status_database *database, struct why *ret_why);
 
-/* Restarts the node of --node, or all, whether they need it or not.  Prints its
- * progress, but leaves a failure to the caller.  The history names the command
- * as the cause of the switchover; own_data.c must know that it loses no commit.
+/*
+ * Restarts the node of --node, or all nodes, whether they need it or not.
+ * Prints the progress; the caller prints a failure. command is recorded in the
+ * history as the cause of the switchover. says_forced() in history_code.c must
+ * list that name, or the switchover counts as forced.
  */
 bool command_restart_run(
     const struct arguments *arguments, const char *command, struct why *why);

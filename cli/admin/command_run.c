@@ -104,7 +104,10 @@ struct role_wait {
 	int here; /* as command_run_is_here() returns it */
 };
 
-/* Waits for the end of a failover. */
+/*
+ * Polls until some node has the requested role, which may take until a failover
+ * has ended.
+ */
 static enum driver_verdict
 poll_role(void *context, struct why *why)
 {

@@ -15,8 +15,8 @@ struct status_node;
 struct why;
 
 /*
- * The role that --on requests.  All nodes choose the same node for it, because
- * the choice uses only properties that rarely change.
+ * The role that --on requests. All nodes agree on which node has the role,
+ * because the choice uses only properties that rarely change.
  */
 
 enum run_role {
@@ -27,20 +27,25 @@ enum run_role {
 
 struct run_node {
 	int64_t id;
-	bool is_primary; /* only if it answers and holds the lease */
-	bool is_standby; /* only if it answers and streams */
+	bool is_primary; /* a primary that answers and holds its lease */
+	bool is_standby; /* a standby that answers and streams */
 	/* Configured to be promoted last or never, so that it has time for
 	 * backups. */
 	bool is_spare;
 };
 
-/* Returns the id of the node, or -1 if none has the role. */
+/*
+ * Returns the id of the node that is to run the command, or -1 if no node has
+ * the role.
+ */
 int64_t decide_run(enum run_role role, const struct run_node nodes[], size_t n);
 
 struct run_node command_run_node_of(const struct status_node *node);
 
-/* Returns 1 if this node is chosen.  Otherwise sets *why, and returns 0 if
- * another node is, or -1 if that is not known. */
+/*
+ * Returns 1 if this node is to run the command. Otherwise sets *why, and
+ * returns 0 if another node is chosen, or -1 if the choice is not known.
+ */
 int command_run_is_here(
     const struct selection *selection, enum run_role role, struct why *why);
 

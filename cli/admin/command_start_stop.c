@@ -166,8 +166,11 @@ describe_stop(void *context, const struct driver_attempt *attempt,
 	return true;
 }
 
-/* Disables or enables the resource.  A start first clears old failures, because
- * Pacemaker would not retry a start that failed before the stop. */
+/*
+ * Disables or enables the resource. gaussha start first clears old failures,
+ * because Pacemaker would not retry a start that had failed before the database
+ * was stopped.
+ */
 static bool
 act(void *context, const struct driver_step *step, struct why *why)
 {

@@ -11,8 +11,8 @@ struct start_stop_facts {
 	char name[CIB_NAME_MAX];
 	bool is_disabled, is_in_maintenance;
 	bool is_restore_open; /* a restore was interrupted */
-	char running[400];    /* the nodes on which its server runs */
-	struct why waiting;   /* what a start still lacks, or "" */
+	char running[400];    /* the nodes on which the database runs */
+	struct why waiting;   /* what gaussha start still waits for, or "" */
 };
 
 struct driver_step decide_start_stop(

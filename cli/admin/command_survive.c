@@ -77,7 +77,10 @@ read_node(
 	    is_member(settings, of_node(settings, at, "nodeid"));
 }
 
-/* Writes "n1", "n1 and n3" or "n1, n3 and n4". */
+/*
+ * Lists the remaining nodes, or the lost ones if is_here is false: "n1", "n1
+ * and n3" or "n1, n3 and n4".
+ */
 static void
 format_names(
     const struct survive_plan *plan, bool is_here, struct why *ret_names)
@@ -130,8 +133,10 @@ plan_together(struct survive_plan *plan)
 	plan_step_add(&plan->steps, "--skip-offline --force");
 }
 
-/* Plans the steps of a single remaining node.  Without pcs it does not have to
- * wait for the lost nodes to time out. */
+/*
+ * Plans the steps for a single remaining node. They do not remove the lost
+ * nodes with pcs, which would wait for those nodes to time out.
+ */
 static void
 plan_alone(const char *resource, struct survive_plan *plan)
 {
@@ -191,8 +196,9 @@ survive_plan_make(const struct survive_facts *facts,
 }
 
 /*
- * A note file lists the lost nodes until the command has finished.  Once they
- * are removed from Corosync, nothing else shows that steps are left.
+ * A file lists the lost nodes until gaussha survive has finished. After these
+ * nodes are removed from Corosync, only this file shows a repeated command that
+ * steps remain.
  */
 
 #define SURVIVE_NOTE_MAX (SETTINGS_NODES_MAX * SETTINGS_NAME_MAX + 1)
@@ -237,8 +243,11 @@ survive_note_remove(void)
 
 #define PING_MS 3000
 #define POLL_MS 100
-/* Added to the timeout, since Pacemaker itself promotes a node that has all
- * commits some seconds after its database has started. */
+/*
+ * Extra time to wait for a primary. If a node has all commits, Pacemaker
+ * promotes it without force, but only some seconds after its database has
+ * started.
+ */
 #define UNFORCED_MS 20000
 #define FORGET_MS   40000
 
@@ -416,9 +425,11 @@ forget_lost(const struct survive_plan *plan, struct why *why)
 	return ok;
 }
 
-/* Forces a promotion only once the databases of all remaining nodes answer,
- * since a better candidate could still start.  A node with a grant is being
- * promoted already, and the keepers would refuse. */
+/*
+ * Returns NULL until the databases of all remaining nodes answer, because a
+ * better candidate could still start. Also returns NULL if the keepers have
+ * already granted a promotion, because they would refuse a forced one.
+ */
 const struct status_node *
 survive_find_forced(
     const struct status_database *database, const struct survive_plan *plan)
@@ -479,7 +490,7 @@ struct survival {
 /* The command's actions, in the order in which they run. */
 enum survive_act {
 	ACT_NOTE,
-	ACT_RUN,  /* the target is the step of the plan */
+	ACT_RUN,  /* runs the plan's step with the index step->target */
 	ACT_EDIT, /* edits corosync.conf, if only one node remains */
 	ACT_FORGET,
 	ACT_ANNOUNCE,
@@ -487,8 +498,10 @@ enum survive_act {
 	ACT_FINISH,
 };
 
-/* Checks that gaussha survive applies, and makes its plan.  Locks corosync.conf
- * until the command ends. */
+/*
+ * Checks that the cluster is in a state for gaussha survive, and makes the
+ * plan. Locks corosync.conf until the command ends.
+ */
 static bool
 examine_cluster(struct survival *survival, struct why *why)
 {
@@ -499,8 +512,10 @@ examine_cluster(struct survival *survival, struct why *why)
 	static struct cib cib;
 	struct why cause;
 
-	/* The rest of the cluster has removed this node and continued without
-	 * it, so it may have newer commits. */
+	/*
+	 * The rest of the cluster has removed this node and continued without
+	 * it, so the other nodes may have newer commits.
+	 */
 	if (taken_out[0] != '\0')
 		return why_fail(why, "%s", taken_out);
 	if (!corosync_file_lock(&cause))

@@ -16,7 +16,10 @@ struct status_database;
 struct status_node;
 struct why;
 
-/* The plan has the lost nodes, and the commands that remove them. */
+/*
+ * A node in the plan of gaussha survive: a remaining one (is_here), or a lost
+ * one.
+ */
 
 struct survive_node {
 	char name[SETTINGS_NAME_MAX];
@@ -30,9 +33,12 @@ struct survive_node {
 struct survive_plan {
 	unsigned nnodes;
 	struct survive_node nodes[SETTINGS_NODES_MAX];
-	struct why lost, left; /* "n1 and n3" */
-	/* Only one node remains.  It has to remove the others from its
-	 * corosync.conf after the first step. */
+	/* Names of the lost and remaining nodes: "n1 and n3". */
+	struct why lost, left;
+	/*
+	 * Only one node remains. After the plan's first step, that node must
+	 * remove the lost nodes from its own corosync.conf.
+	 */
 	bool is_alone;
 	bool is_reduced; /* Corosync runs without the lost nodes already */
 	struct plan steps;
@@ -41,8 +47,9 @@ struct survive_plan {
 struct survive_facts {
 	const struct settings *running; /* corosync's nodelist and members */
 	const struct settings *file;    /* corosync.conf */
-	const char *resource;           /* of the database */
-	const char *unfinished;         /* see survive_note_read() */
+	const char *resource;           /* name of the database's resource */
+	/* The lost nodes that an interrupted gaussha survive has noted. */
+	const char *unfinished;
 };
 
 /* Returns false and sets *why if no node is lost. */

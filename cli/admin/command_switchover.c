@@ -22,8 +22,10 @@
 #include "lib/phrase.h"
 #include "lib/why.h"
 
-/* Names the oldest keeper in the error.  While a keeper of 0.1.0 is a member,
- * the newer ones do not report can_drain either. */
+/*
+ * The error names the node with the oldest keeper, because newer keepers do not
+ * report can_drain either while a keeper of 0.1.0 is in the cluster.
+ */
 bool
 switchover_drain_is_supported(
     const struct status_database *database, struct why *why)
@@ -62,7 +64,10 @@ switchover_drain_count(const struct status_database *database)
  * must last until the keepers have accepted the switchover. */
 #define REPEATED_MS 2000
 #define LAST_MS     10000
-/* How long the keeper or the primary may be missing, as during a restart. */
+/*
+ * How long switchover --wait tolerates that the keeper or the primary is
+ * missing, as during a restart.
+ */
 #define ABSENT_MS 15000
 /* Minimum interval between lines about the progress. */
 #define PRINT_AGAIN_MS 1000
@@ -70,7 +75,7 @@ switchover_drain_count(const struct status_database *database)
 struct drain_wait {
 	const struct selection *selection;
 	int64_t term;
-	int64_t count, printed_count; /* of transactions; -1: not known */
+	int64_t count, printed_count; /* running transactions; -1 if unknown */
 	struct moment begun, seen_at, printed_at;
 };
 
@@ -167,8 +172,10 @@ await_transactions(struct drain_wait *wait, unsigned wait_s, struct why *why)
 	return true;
 }
 
-/* Requests the switchover after the drain.  It reads the status again, because
- * the wait may have been long. */
+/*
+ * Requests the switchover after the wait for running transactions. Reads the
+ * status again, because that wait may have been long.
+ */
 static bool
 switch_now(const struct drain_wait *wait, const struct arguments *arguments,
     struct why *why)
@@ -192,8 +199,11 @@ switch_now(const struct drain_wait *wait, const struct arguments *arguments,
 	return ok;
 }
 
-/* Returns false and sets *why on failure. Writes resume by themselves, also if
- * the process is killed. */
+/*
+ * Blocks new writes, waits for running transactions, and switches over. Returns
+ * false and sets *why on failure. The block expires by itself, even if this
+ * process is killed.
+ */
 static bool
 drained_switchover_run(const struct selection *selection,
     const struct arguments *arguments, struct why *why)

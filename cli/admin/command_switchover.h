@@ -12,15 +12,23 @@
 struct status_database;
 struct why;
 
-/* These functions read the progress of --wait from the keeper's status. */
+/*
+ * The next two functions serve gaussha switchover --wait, and read the keeper's
+ * status.
+ */
 
-/* Returns false and sets *why if a keeper is too old. Standbys count, too: they
- * copy the read-only setting, and must remove it when they are promoted. */
+/*
+ * Returns false and sets *why if a keeper is too old for switchover --wait. The
+ * keepers of the standbys matter too: a standby copies the primary's read-only
+ * setting, and its keeper must remove that at the promotion.
+ */
 bool switchover_drain_is_supported(
     const struct status_database *database, struct why *why);
 
-/* Returns how many transactions the primary still waits for, or -1 while it has
- * not stopped new writes. */
+/*
+ * Returns how many running transactions the primary still waits for, or -1 if
+ * it has not yet blocked new writes.
+ */
 int64_t switchover_drain_count(const struct status_database *database);
 
 #endif

@@ -245,13 +245,15 @@ summarize(const struct tolerance_change *change, struct summary *summary)
 }
 
 enum tolerate_act {
-	ACT_SET_TIMEOUT, /* the target is its index */
+	ACT_SET_TIMEOUT, /* step->target is the index of the timeout */
 	ACT_WRITE,
 	ACT_RELOAD,
 };
 
-/* The first call examines the whole cluster.  Later calls read only the nodes'
- * timers. */
+/*
+ * The first call examines the whole cluster. Later calls only read which
+ * tolerance each node has.
+ */
 static bool
 observe(void *context, struct why *why)
 {

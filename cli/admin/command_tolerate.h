@@ -20,12 +20,17 @@ struct tolerate_nodes {
 	} list[SETTINGS_NODES_MAX + 1];
 };
 
-/* Returns a node that has replied and lacks the tolerance, or NULL. */
+/*
+ * Returns the name of a node that has replied, but whose corosync.conf,
+ * Corosync or keeper does not have this tolerance yet; NULL if there is none.
+ */
 const char *decide_tolerate_find_pending(
     const struct tolerate_nodes *nodes, unsigned seconds);
 
-/* Returns false and sets *why if a node has refused or has not replied.  Unless
- * needs_all is set, a node may be off. */
+/*
+ * Returns false and sets *why if a node has refused or has not replied. An
+ * offline node is an error only if needs_all is set.
+ */
 bool decide_tolerate_replies(
     const struct tolerate_nodes *nodes, bool needs_all, struct why *why);
 

@@ -92,8 +92,11 @@ add_copy(const struct instance *copy, const char *datadir,
 	json_close(data, '}');
 }
 
-/* Adds the copies beside the data directory.  The parent directory is read as
- * the database's owner; if the owner cannot read it, no copy was made there. */
+/*
+ * Adds the kept copies that lie beside the data directory to the reply. Reads
+ * the parent directory as the database's owner; if the owner cannot read it, no
+ * copy can have been made there.
+ */
 static void
 add_copies(
     const struct last_run *last, struct moment deadline, struct json *data)

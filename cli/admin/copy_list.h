@@ -10,11 +10,13 @@
 
 struct why;
 
-/* Returns false and sets *why if a node could not be asked. The copies of the
- * others are printed anyway. */
+/*
+ * Prints the copies of all nodes. Returns false and sets *why if a node could
+ * not be queried; the copies of the other nodes are still printed.
+ */
 bool copy_list_print(struct why *why);
 
-/* Lists the copies of one node. */
+/* The remote command that lists the copies of one node. */
 extern const struct envelope_command copy_list_command;
 
 #endif

@@ -43,8 +43,10 @@ data_loss_judge(const struct status_database *database, const char *name,
 	return DATA_LOSS_NOT_PROMOTABLE;
 }
 
-/* Returns the reason why this member of a rule cannot report which commits it
- * has, or NULL if it can. */
+/*
+ * Returns the reason why this node, a member of a synchronous rule, cannot
+ * report which commits it has, or NULL if it can.
+ */
 static const char *
 why_unavailable(
     const struct status_database *database, const struct status_member *member)
@@ -78,8 +80,10 @@ print_member(const struct status_database *database,
 		TEXT_APPEND(line->text, " (%s)", reason);
 }
 
-/* Prints "commits of n1 are on 1 of n2, n3 (offline)": each commit was stored
- * by one of these nodes before it was acknowledged. */
+/*
+ * Prints a line such as "commits of n1 are on 1 of n2, n3 (offline)". It means
+ * that n2 or n3 stored each commit of n1 before the commit was acknowledged.
+ */
 static void
 print_rule(const struct status_database *database,
     const struct status_rule *rule, FILE *out)
@@ -118,8 +122,11 @@ is_reporting(
 	return node != NULL && status_lookup_is_online(node);
 }
 
-/* Every commit is on k members of each group, so one copy remains as long as
- * fewer than k members are missing. */
+/*
+ * Returns true if commits that were acknowledged under this rule may be on no
+ * reachable node. Every commit is on k members of each group, so one copy
+ * remains as long as fewer than k members are missing.
+ */
 static bool
 may_be_missing(
     const struct status_database *database, const struct status_rule *rule)

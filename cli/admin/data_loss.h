@@ -18,7 +18,10 @@ enum data_loss {
 	DATA_LOSS_NOT_PROMOTABLE, /* cannot be promoted even by force */
 };
 
-/* Sets *ret_why in every case. */
+/*
+ * Returns whether forcing the promotion of the node called name could lose
+ * commits. Always explains the result in *ret_why.
+ */
 enum data_loss data_loss_judge(const struct status_database *database,
     const char *name, struct why *ret_why);
 

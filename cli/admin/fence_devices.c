@@ -13,9 +13,11 @@
 
 #define SET "instance_attributes"
 
-/* Collects the agent's parameters, without those of Pacemaker itself.  Returns
- * false if they cannot be passed on: cibsecret stores a value elsewhere, or
- * they do not fit. */
+/*
+ * Collects the fence agent's parameters, except those that are meant for
+ * Pacemaker. Returns false if they cannot be passed to the agent, because
+ * cibsecret stores a value elsewhere or because they do not fit.
+ */
 static bool
 add_parameters(const xmlNode *set, struct fence_device *device)
 {
@@ -153,7 +155,10 @@ fence_devices_input(const struct fence_device *device, const char *node,
 /* Exit status of every fence agent's action "status" if the node is on. */
 #define STATUS_ON 0
 
-/* Stores the input in an unnamed file, because it can contain a password. */
+/*
+ * Stores a fence agent's input in a file in memory, because the input can
+ * contain a password. Returns the descriptor, or -1.
+ */
 static int
 store_input(const char *input)
 {
@@ -178,8 +183,11 @@ struct query {
 	int input_fd;
 };
 
-/* Skips the query if its input cannot be stored: without input, an agent's
- * default action would cut the power. */
+/*
+ * Returns false if the device does not fence the node, or if the fence agent's
+ * input cannot be stored. The agent must not run without input, because its
+ * default action cuts the power.
+ */
 static bool
 prepare_query(const char *node, const struct fence_device *device,
     struct query *ret_query)

@@ -36,8 +36,10 @@ struct fence_devices {
 bool fence_devices_read(const char *xml, size_t n,
     struct fence_devices *ret_devices, struct why *why);
 
-/* Writes the agent's input for the action "status".  Returns false if the
- * device does not fence this node. */
+/*
+ * Writes the fence agent's input for the action "status". Returns false if the
+ * device does not fence this node.
+ */
 bool fence_devices_input(const struct fence_device *device, const char *node,
     char ret_input[FENCE_INPUT_MAX]);
 

@@ -79,14 +79,19 @@ find_step(struct task_progress *progress,
 			   ? TASK_DONE
 			   : TASK_BACK;
 	}
-	/* A stopped server does not mean that the rebuild has begun, as long as
-	 * its agent has not claimed the task. */
+	/*
+	 * The server may have stopped for another reason: the rebuild begins
+	 * only when the resource agent claims the task.
+	 */
 	if (progress->is_rebuild && strcmp(node->task, "rebuild") == 0)
 		return TASK_ASKED;
 	return is_under_way(node) ? TASK_BEGUN : TASK_ASKED;
 }
 
-/* Reports a rebuild in steps of REPORT_PERCENT. */
+/*
+ * Returns true and sets *why if the rebuild has advanced by REPORT_PERCENT
+ * since it was last printed.
+ */
 static bool
 has_build_advanced(struct task_progress *progress,
     const struct status_node *node, struct why *why)
@@ -154,7 +159,7 @@ task_progress_update(struct task_progress *progress,
 	    status_lookup_node(database, progress->node);
 	enum task_step step;
 
-	/* A missing report may be temporary. */
+	/* The node's keeper may be missing only briefly. */
 	if (node == NULL || !status_lookup_is_online(node))
 		return false;
 	step = find_step(progress, database, node);
@@ -182,9 +187,11 @@ task_progress_awaited(const struct task_progress *progress, struct why *ret_why)
 		    "waiting until as many standbys are synchronous as before");
 }
 
-/* Returns true and sets *why if the node still has a defect and no database
- * after RESTARTED_MS.  Then the agent cannot open the instance, or the new copy
- * does not start either. */
+/*
+ * Returns true and sets *why if, RESTARTED_MS after the request, the node still
+ * reports a defect and has no database. That means that the resource agent
+ * cannot open the instance, or that the rebuilt data does not start either.
+ */
 static bool
 is_rebuild_in_vain(
     const struct status_node *node, struct moment begun, struct why *why)
@@ -240,7 +247,9 @@ poll_task(void *context, struct why *why)
 		selection_close(&selection);
 		return DRIVER_REFUSE;
 	}
-	/* On a terminal the bar replaces the lines with percentages. */
+	/*
+	 * On a terminal, the progress bar replaces the lines with percentages.
+	 */
 	if ((task_progress_update(progress, selection.database, why) &&
 		(progress->step != before || !progress_is_live())) ||
 	    has_new_error(progress, node, why)) {
@@ -252,8 +261,10 @@ poll_task(void *context, struct why *why)
 			    progress->node);
 		follow_show_awaited(begun, why, status_lookup_percent(node));
 	}
-	/* Check for defects at every poll, because the agent may find one only
-	 * when it is about to begin the task. */
+	/*
+	 * Check for defects at every poll, because the resource agent may
+	 * detect a defect only when it is about to begin the task.
+	 */
 	is_refused = progress->is_rebuild
 			 ? is_rebuild_in_vain(node, begun, why)
 			 : progress->step == TASK_ASKED &&
@@ -317,7 +328,10 @@ follow_task(const char *database, const char *node, enum request_task task,
 	/* The keeper answers in standby_task_request(). */
 	if (!inquiry_send(&request, why))
 		return false;
-	/* A restart has printed its plan already. */
+	/*
+	 * Print the keeper's reply, unless gaussha restart has printed its
+	 * plan.
+	 */
 	if (task != REQUEST_TASK_RESTART)
 		output_line(stdout, why->text);
 	return follow_task_progress(&progress, selection.name, timeout_s, why);

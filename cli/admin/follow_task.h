@@ -14,7 +14,10 @@
 
 struct why;
 
-/* A task is tracked in the keeper's status, and each step is described once. */
+/*
+ * A task is the restart or rebuild of a standby. The command follows it in the
+ * keeper's status, and prints each step once.
+ */
 
 #define TASK_PROGRESS_NAME_MAX 64
 
@@ -30,14 +33,17 @@ struct task_progress {
 	bool is_rebuild;
 	char node[TASK_PROGRESS_NAME_MAX];
 	int64_t began_us;      /* start time of the previous server */
-	char data[24];         /* identity of the previous data */
-	unsigned nsynchronous; /* number of standbys before the task */
+	char data[24];         /* id of the standby's data before the task */
+	unsigned nsynchronous; /* synchronous standbys before the task */
 	int percent;           /* progress of a rebuild, as last printed */
 	int64_t errors_before; /* rebuild_errors before the request */
 	char error[320];       /* the rebuild's error, as last printed */
 };
 
-/* Saves the state before the request is sent. */
+/*
+ * Returns the initial progress. Call it before sending the request, so that
+ * later changes of the status can be detected.
+ */
 struct task_progress task_progress_begin(
     const struct status_database *database, const char *node, bool is_rebuild);
 
@@ -53,7 +59,7 @@ bool task_progress_update(struct task_progress *progress,
 bool follow_task(const char *database, const char *node, enum request_task task,
     const char *source, unsigned timeout_s, struct why *why);
 
-/* Prints the progress of a task that was requested by other means. */
+/* Like follow_task(), but for a task that has already been requested. */
 bool follow_task_progress(struct task_progress *progress, const char *database,
     unsigned timeout_s, struct why *why);
 

@@ -22,8 +22,10 @@ move_progress_begin(const struct status_database *database, const char *to)
 	return move;
 }
 
-/* Returns the node to which the keepers have granted a new term since the
- * request, or "". */
+/*
+ * Returns the node whose promotion the keepers have granted since the request,
+ * or "".
+ */
 static const char *
 granted_to(const struct move_progress *move, const struct status_record *record)
 {
@@ -32,9 +34,12 @@ granted_to(const struct move_progress *move, const struct status_record *record)
 	return record->primary.name;
 }
 
-/* Returns true once the record has only the rule of this node, that is, the
- * standbys that must acknowledge its commits.  The rules of earlier primaries
- * remain until the new primary's synchronous_standby_names are in effect. */
+/*
+ * Returns true once the keepers' record has only one synchronous rule (the
+ * standbys that must acknowledge a commit), and it is that of the primary
+ * called name. The rules of earlier primaries remain until the new primary's
+ * synchronous_standby_names are in effect.
+ */
 static bool
 is_settled(const struct status_record *record, const char *name)
 {
@@ -44,8 +49,11 @@ is_settled(const struct status_record *record, const char *name)
 	       strcmp(rule->owner.name, name) == 0;
 }
 
-/* Returns true once the synchronous_standby_names of the new primary are in
- * effect.  Its own keeper reports this before the record does. */
+/*
+ * Returns true once the synchronous_standby_names of the new primary are in
+ * effect. The new primary's keeper reports this before the shared record shows
+ * it.
+ */
 static bool
 is_named(const struct status_database *database, const char *name)
 {
@@ -70,8 +78,10 @@ is_waited_for(const struct status_database *database,
 	       status_lookup_is_synchronous(primary, node);
 }
 
-/* Returns true if enough members of each group stream that commits are
- * acknowledged. */
+/*
+ * Returns true if enough synchronous standbys stream from the primary for it to
+ * acknowledge commits.
+ */
 static bool
 has_its_standbys(
     const struct status_database *database, const struct status_node *primary)
@@ -157,9 +167,12 @@ describe_step(const struct move_progress *move, const char *name, int64_t term,
 	}
 }
 
-/* The attempt has failed if the keepers no longer report it.  But after a grant
- * to the requested node its end means success, even if the rest of the status
- * is not up to date yet. */
+/*
+ * Returns true and sets *why if the keepers have stopped attempting the
+ * requested promotion. If they have granted it to the requested node, the
+ * attempt has succeeded instead, even if the rest of the status does not show
+ * that yet.
+ */
 static bool
 has_failed(struct move_progress *move, const struct status_database *database,
     const char *granted, struct why *why)
@@ -229,8 +242,10 @@ move_progress_awaited(const struct move_progress *move,
 		    next);
 	else if (move->step > MOVE_GRANTED)
 		why_set(ret_why, "waiting for the standbys to follow %s", next);
-	/* For a forced promotion, do not show the forecast: it lists the vetoes
-	 * that force overrides. */
+	/*
+	 * For a forced promotion, do not show the keepers' reasons against a
+	 * promotion, because force overrides them.
+	 */
 	else if (move->is_forced)
 		why_set(
 		    ret_why, "waiting for the keepers to promote %s", move->to);

@@ -21,27 +21,41 @@ enum move_step {
 	MOVE_NO_PRIMARY, /* the old primary has stopped */
 	MOVE_GRANTED,    /* the keepers have recorded a new term */
 	MOVE_PRIMARY,    /* the new primary runs */
-	MOVE_NAMED,      /* its synchronous_standby_names are in effect */
-	MOVE_DONE,       /* enough standbys stream: commits are acknowledged */
+	/* The new primary's synchronous_standby_names are in effect. */
+	MOVE_NAMED,
+	MOVE_DONE, /* enough standbys stream: commits are acknowledged */
 	MOVE_FAILED,
 };
 
 struct move_progress {
 	enum move_step step;
-	bool is_forced;           /* by REQUEST_FORCE */
-	bool was_attempted;       /* the keepers have reported the attempt */
-	bool is_explained;        /* an unexpected successor was explained */
+	bool is_forced; /* by REQUEST_FORCE */
+	/*
+	 * The keeper's status has shown that this promotion is being attempted.
+	 */
+	bool was_attempted;
+	/*
+	 * The user was told why another node than the forecast one took over.
+	 */
+	bool is_explained;
 	int64_t term;             /* the record's term before the request */
 	char from[MOVE_NAME_MAX]; /* the previous primary, or "" */
-	char to[MOVE_NAME_MAX];   /* the requested node, "" for any other */
-	struct moment begun;      /* set by the first follow_move() */
+	/* The requested node, or "" for any node but the old primary. */
+	char to[MOVE_NAME_MAX];
+	struct moment begun; /* set by the first follow_move() */
 };
 
-/* Saves the state before the request is sent. */
+/*
+ * Returns the initial progress. Call it before sending the request, so that
+ * later changes of the status can be detected.
+ */
 struct move_progress move_progress_begin(
     const struct status_database *database, const char *to);
 
-/* Returns true and sets *ret_why if there was progress. */
+/*
+ * Advances move->step according to the keeper's status. Returns true and
+ * describes the change in *ret_why if there was one.
+ */
 bool move_progress_update(struct move_progress *move,
     const struct status_database *database, struct why *ret_why);
 

@@ -27,18 +27,22 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
-/* Times since the command's last message.  After TAKE_OVER_MS the guards resume
- * the poolers if a primary serves, and after PAUSE_MAX_MS even without one.
- * After GIVE_UP_MS they give up on a pooler that does not reply. */
+/*
+ * Limits on the time since the command's last heartbeat. After TAKE_OVER_MS the
+ * guard processes resume the poolers if a primary serves, and after
+ * PAUSE_MAX_MS even without a primary. After GIVE_UP_MS they give up on a
+ * pooler that does not reply.
+ */
 #define TAKE_OVER_MS 3000
 #define PAUSE_MAX_MS 60000
 #define GIVE_UP_MS   900000
 
-#define WAIT_S        2 /* for running transactions, without --wait */
+/* Default of --wait: how long running transactions may take. */
+#define WAIT_S        2
 #define REPLY_MS      3000
 #define POLL_MS       100
 #define RETRY_MS      1000
-#define START_MS      30000 /* of a guard */
+#define START_MS      30000 /* timeout for starting a guard process */
 #define CHECKPOINT_MS 60000
 /* How long to wait for further virtual IPs once the first is up.  The wait is
  * limited, because the new primary's zone may have fewer. */
@@ -55,10 +59,12 @@ struct pause {
 
 	struct group *group;
 	unsigned nmessages;
-	unsigned resumed; /* the bits that a message has cleared */
+	/* A bit for each pooler that a message reported as resumed. */
+	unsigned resumed;
 	struct moment heard_at;
 
-	int naddresses; /* the primary's virtual IPs before the pause */
+	/* Number of the primary's virtual IPs before the pause. */
+	int naddresses;
 	struct moment first_address_at;
 };
 
@@ -74,13 +80,13 @@ has_passed(struct moment deadline)
 	return moment_left_ms(deadline, moment_now()) == 0;
 }
 
-/*
- * PgBouncer's console.
- */
+/* Commands to PgBouncer's admin console. */
 
-/* Returns true if the pooler is no longer paused.  "is not paused" is
- * recognised by its text, because all errors of the console have the same
- * SQLSTATE. */
+/*
+ * Sends a RESUME command, and returns true if the pooler is not paused
+ * afterwards. The error "is not paused" is recognised by its text, because all
+ * errors of PgBouncer's console have the same SQLSTATE.
+ */
 static bool
 send_resume(
     struct pooler_console *console, const char *command, struct why *why)
@@ -98,8 +104,11 @@ send_resume(
 	return false;
 }
 
-/* The console's own database is never paused, so resuming it only tests the
- * user's rights. */
+/*
+ * Checks that the user may pause and resume this pooler, by resuming the
+ * console's own database. That has no effect, because this database is never
+ * paused.
+ */
 static bool
 check_console(const char *conninfo, struct why *why)
 {
@@ -172,8 +181,10 @@ on_pause_message(
 	pause->heard_at = moment_now();
 }
 
-/* Receives messages for up to wait_ms.  If Corosync is gone it only sleeps, so
- * that a guard continues alone. */
+/*
+ * Receives messages for up to wait_ms. If the connection to Corosync is lost,
+ * the function only sleeps, so that a guard process can continue alone.
+ */
 static void
 receive_messages(struct pause *pause, int wait_ms)
 {
@@ -186,7 +197,10 @@ receive_messages(struct pause *pause, int wait_ms)
 	}
 }
 
-/* Sends pause->paused, and waits until Corosync has delivered it. */
+/*
+ * Sends the bit mask pause->paused to the process group, and waits until
+ * Corosync has delivered the message.
+ */
 static bool
 announce_paused(struct pause *pause, struct why *why)
 {
@@ -272,9 +286,11 @@ join_pause(struct pause *pause, struct why *why)
 	return pause->group != NULL;
 }
 
-/* Returns true if a primary runs and its virtual IPs are up.  Resuming earlier
- * would do harm: after one refused connection PgBouncer rejects its clients for
- * server_login_retry. */
+/*
+ * Returns true if a primary runs and its virtual IPs are up. The poolers must
+ * not be resumed earlier: after one refused connection, PgBouncer rejects its
+ * clients for the duration of server_login_retry.
+ */
 static bool
 is_served(struct pause *pause)
 {
@@ -395,9 +411,11 @@ detach_guard(struct pause *pause, struct why *why)
 	return why->text[0] == '\0';
 }
 
-/* Starts the guard on this node.  If this node has the primary, it first waits
- * for a checkpoint, which all clients would otherwise wait for during the
- * pause. */
+/*
+ * Starts the guard process on this node. On the primary's node, first waits for
+ * a checkpoint, so that the clients need not wait for it while the poolers are
+ * paused.
+ */
 static bool
 serve_guard(const void *arguments, struct json *data, struct why *why)
 {
@@ -417,9 +435,7 @@ const struct envelope_command pooler_guard_command = {
 	.serve = serve_guard,
 };
 
-/*
- * The command's side of the pause.
- */
+/* The code that runs in the command itself, not in a guard process. */
 
 static struct pause own_pause;
 
@@ -543,8 +559,10 @@ end_pause(struct pause *pause)
 {
 	bool ok = resume_all(pause);
 
-	/* This message also makes the guards exit if the pause has not
-	 * begun. */
+	/*
+	 * If the pause has not begun, this message also makes the guard
+	 * processes exit.
+	 */
 	(void)announce_paused(pause, NULL);
 	leave_pause(pause);
 	interrupt_note(NULL);

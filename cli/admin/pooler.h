@@ -33,13 +33,14 @@ bool pooler_pause(
  * message. */
 bool pooler_resume(void);
 
-/* Starts a guard on one node. */
+/* The remote command that starts a guard process on one node. */
 extern const struct envelope_command pooler_guard_command;
 
 struct pooler_guard_facts {
-	bool has_begun;    /* the command has announced the pause */
-	bool is_resumed;   /* no pooler is left to resume */
-	int64_t silent_ms; /* since the last message, or the guard's start */
+	bool has_begun;  /* the command has announced the pause */
+	bool is_resumed; /* no pooler is left to resume */
+	/* Time since the command's last message, or since the guard started. */
+	int64_t silent_ms;
 };
 
 enum pooler_guard_verdict {

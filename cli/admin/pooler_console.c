@@ -24,12 +24,18 @@
 #include "lib/worker.h"
 
 #define LOGIN_MS 3000
-#define START_MS 2000 /* the child's time before the login */
-/* The child has practically no timeout for a command.  The parent enforces the
- * deadlines by killing it. */
+/* Time that the child process may need before it begins to log in. */
+#define START_MS 2000
+/*
+ * The child process has practically no timeout for a console command. The
+ * parent enforces the deadlines by killing the child.
+ */
 #define COMMAND_MS (24 * 3600 * 1000)
 
-/* The first request is the connection string, and the others are commands. */
+/*
+ * A request to the child process. The first one is the connection string, and
+ * the others are console commands.
+ */
 struct console_request {
 	char text[CONNINFO_MAX];
 };
@@ -46,7 +52,7 @@ struct console_answer {
 
 static const struct login_file {
 	const char *keyword;
-	const char *usual; /* below root's home */
+	const char *usual; /* default path, relative to root's home */
 	bool has_passwords;
 } login_files[] = {
 	{ "passfile", ".pgpass", true },
@@ -88,9 +94,11 @@ copy_lines(FILE *from, int to, bool has_passwords)
 	return ok && !ferror(from);
 }
 
-/* Copies a login file into memory for this user.  Returns the descriptor, or
- * -1.  The permissions for others are preserved, so that libpq still refuses a
- * secret that everybody can read. */
+/*
+ * Copies a login file into a file in memory that belongs to user. Returns the
+ * descriptor, or -1. The copy keeps the original's permissions for other users,
+ * so that libpq still refuses a secret that everybody can read.
+ */
 static int
 copy_file(const char *path, bool has_passwords, const struct account *user)
 {
@@ -159,8 +167,10 @@ write_copies(FILE *out, const PQconninfoOption *given,
 	}
 }
 
-/* Returns libpq's defaults for root, with the values of the service, if that is
- * not NULL. */
+/*
+ * Returns libpq's default connection options for root. If service is not NULL,
+ * they include that service's values from pg_service.conf.
+ */
 static PQconninfoOption *
 read_defaults(const char *service)
 {
@@ -212,11 +222,12 @@ resolve_conninfo(const char *conninfo, const struct account *user)
 	return text;
 }
 
-/*
- * The child.
- */
+/* The code of the child process. */
 
-/* Drops root's privileges, its terminal and its shared memory with Corosync. */
+/*
+ * Drops root's privileges, and detaches this process from the terminal and from
+ * the memory that it shares with Corosync.
+ */
 static bool
 leave_root(const struct account *account, struct why *why)
 {
@@ -291,9 +302,7 @@ serve_console(int fd)
 	session_close(session);
 }
 
-/*
- * The parent.
- */
+/* The code of the parent process. */
 
 bool
 pooler_console_open(

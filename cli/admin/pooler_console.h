@@ -22,15 +22,20 @@ struct pooler_console {
 	int fd;
 };
 
-/* Logs in.  Ignores PGPASSWORD and the like, because the guards on the other
- * nodes do not have them.  After a failure the console is closed. */
+/*
+ * Logs in to the pooler's console. Ignores PGPASSWORD and similar variables,
+ * because the guard processes on the other nodes do not have them. After a
+ * failure the console is closed.
+ */
 bool pooler_console_open(
     const char *conninfo, struct pooler_console *ret_console, struct why *why);
 
 bool pooler_console_is_open(const struct pooler_console *console);
 
-/* Sends a command without waiting.  pooler_console_await() reports a
- * failure. */
+/*
+ * Sends a command without waiting for the reply. If sending fails,
+ * pooler_console_await() reports it.
+ */
 void pooler_console_send(struct pooler_console *console, const char *command);
 
 enum console_reply {
@@ -40,11 +45,17 @@ enum console_reply {
 	CONSOLE_PENDING, /* the deadline has passed */
 };
 
-/* Sets *why unless it returns CONSOLE_DONE. */
+/*
+ * Waits for the reply to the last command. Sets *why unless the result is
+ * CONSOLE_DONE.
+ */
 enum console_reply pooler_console_await(const struct pooler_console *console,
     struct moment deadline, struct why *why);
 
-/* Discards unsent commands.  Accepts a closed console. */
+/*
+ * Closes the console, and discards unsent commands. The console may be closed
+ * already.
+ */
 void pooler_console_close(struct pooler_console *console);
 
 #endif

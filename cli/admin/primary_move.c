@@ -53,14 +53,18 @@ primary_move_run(const struct selection *selection, enum request_kind kind,
 	    timeout_s, why);
 }
 
-/* How long to retry, and the interval. */
+/* How long primary_move_select() retries, and at which interval. */
 #define RETRY_MS    5000
 #define INTERVAL_MS 200
-/* The keepers refuse a standby that lacks more WAL than this. */
+/*
+ * The keepers refuse a switchover to a standby that lags by more WAL than this.
+ */
 #define NEAR_BYTES (16 * 1024 * 1024)
 
-/* Returns true if all keepers have reported, there is a primary, and the
- * requested standby lacks little enough WAL. to: "" for any standby. */
+/*
+ * Returns true if all keepers have reported, there is a primary, and the
+ * requested standby lags by at most NEAR_BYTES. to is "" for any standby.
+ */
 static bool
 is_ready(const struct status_database *database, const char *to)
 {
@@ -134,8 +138,10 @@ primary_move_makes_sense(
 	return false;
 }
 
-/* Returns false if a constraint in Pacemaker would prevent the switchover: the
- * keepers would only try until they time out. */
+/*
+ * Returns false if a constraint in Pacemaker would prevent the switchover. The
+ * keepers would otherwise attempt it in vain until they time out.
+ */
 static bool
 is_free_to_move(
     const struct selection *selection, const char *to, struct why *why)
@@ -166,8 +172,10 @@ find_next(const struct selection *selection, const char *to)
 	    selection->database, to[0] == '\0' ? forecast : to);
 }
 
-/* Returns true if only the resource limits of its running server keep the node
- * from being promoted.  A restart gives the server new limits. */
+/*
+ * Returns true if the node's only obstacle to a promotion is the resource
+ * limits (ulimit) of its running server. A restart gives the server new limits.
+ */
 static bool
 has_only_old_limits(const struct status_node *node)
 {
@@ -216,8 +224,11 @@ primary_move_is_possible(const struct selection *selection, const char *to,
 	return check_next(selection, to, restarts_first, why) != NULL;
 }
 
-/* Requests the switchover, unless the primary has changed.  It reads the status
- * again, because the checkpoint and the pause may have taken long. */
+/*
+ * Requests the switchover, unless the primary has changed. Reads the status
+ * again, because the checkpoint and the pausing of the poolers may have taken
+ * long.
+ */
 static bool
 request_in_same_term(const struct selection *before, const char *to,
     const char *what, struct why *why)
@@ -236,9 +247,11 @@ request_in_same_term(const struct selection *before, const char *to,
 	return ok;
 }
 
-/* Switches over while the poolers are paused.  They are resumed before the
- * standbys have reconnected, so that they can open their connections
- * meanwhile. */
+/*
+ * Switches over while the poolers are paused. The poolers are resumed before
+ * the standbys have reconnected, so that the poolers can reconnect at the same
+ * time.
+ */
 static bool
 switch_behind_pooler(const struct selection *selection,
     const struct arguments *arguments, const char *what, struct why *why)

@@ -22,7 +22,7 @@ struct why;
 bool primary_move_run(const struct selection *selection, enum request_kind kind,
     const char *node, const char *what, unsigned timeout_s, struct why *why);
 
-/* For interrupt_advise(). */
+/* The advice after Ctrl-C during a switchover; see interrupt_advise(). */
 #define PRIMARY_MOVE_CONTINUES                                                 \
 	"a switchover that has begun continues: see gaussha status"
 
@@ -31,8 +31,11 @@ bool primary_move_run(const struct selection *selection, enum request_kind kind,
 bool primary_move_switchover(const struct selection *selection,
     const struct arguments *arguments, const char *what, struct why *why);
 
-/* Returns the node that would take over: the requested one, or the best standby
- * if to is "".  Returns NULL and sets *why if it could not. */
+/*
+ * Returns the node that would take over: the one named by to, or the best
+ * standby if to is "". Returns NULL and sets *why if that node cannot take
+ * over.
+ */
 const struct status_node *primary_move_target(
     const struct selection *selection, const char *to, struct why *why);
 

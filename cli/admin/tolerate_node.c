@@ -126,8 +126,10 @@ try_lock(void *unused, struct why *why)
 	return corosync_file_lock(why) ? DRIVER_DONE : DRIVER_WAIT;
 }
 
-/* Writes the timers into corosync.conf.  It waits for the file's lock, which a
- * process of an interrupted command may still hold. */
+/*
+ * Writes the timers for this tolerance into corosync.conf. Waits for the file's
+ * lock, which a process of an interrupted command may still hold.
+ */
 static bool
 write_tolerance(unsigned seconds, struct why *why)
 {
@@ -190,8 +192,9 @@ serve_part(const void *arguments, struct json *data, struct why *why)
 }
 
 /*
- * 0.6.0 sends "VERB SECONDS".  The output is "tolerance" and the three numbers
- * of the state, or the reason for a failure.
+ * Formats the request as GaussHA 0.6.0 does: "VERB SECONDS". In that format the
+ * reply is "tolerance" and the three numbers of struct tolerate_state, or the
+ * reason for a failure.
  */
 
 static void

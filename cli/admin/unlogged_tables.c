@@ -18,10 +18,11 @@
 #define NAMED_MAX 10
 
 /*
- * A table's size stands for its rows, because a query of a user's table could
- * run that user's functions as the superuser. The size of a table with an
- * exclusive lock cannot be read, so it counts as filled. A column store is
- * never of size 0, so its two auxiliary tables are measured.
+ * Lists the unlogged tables that have rows. The query tests a table's size,
+ * because reading a user's table could run that user's functions as the
+ * superuser. The size of an exclusively locked table cannot be read, so it is
+ * assumed to have rows. A column store never has size 0, so its two auxiliary
+ * tables are measured instead.
  */
 static const char tables_query[] =
     "select quote_ident(current_database()) || '.' || quote_ident(nspname)"
@@ -58,7 +59,7 @@ struct table_search {
 	struct moment deadline;
 	unsigned ntables;
 	char names[4096];
-	struct why failure; /* the first one, or "" */
+	struct why failure; /* the first error, or "" */
 };
 
 static bool
@@ -72,7 +73,10 @@ add_table(void *context, const char *const columns[])
 	return true;
 }
 
-/* A database that cannot be searched does not end the search. */
+/*
+ * Searches one database for unlogged tables. After a failure the search
+ * continues with the next database.
+ */
 static bool
 search_database(void *context, const char *const columns[])
 {

@@ -9,12 +9,14 @@
 
 #include <stdbool.h>
 
-/* Prints the primary's unlogged tables that have rows to stderr, and returns
- * true if there are any.  A failed search is only reported, because a
- * switchover may be the remedy for a primary that does not answer. */
+/*
+ * Warns on stderr of the primary's unlogged tables that have rows, and returns
+ * true if there are any. A failed search is reported but does not stop the
+ * switchover, which may be the remedy for a primary that does not answer.
+ */
 bool unlogged_tables_warn(const char *resource, const char *primary);
 
-/* Searches the server of one node. */
+/* The remote command that searches one node's server for unlogged tables. */
 extern const struct envelope_command unlogged_tables_command;
 
 #endif

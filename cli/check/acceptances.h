@@ -16,12 +16,15 @@
 struct acceptances {
 	unsigned n;
 	struct acceptance {
-		char id[FINDING_ID_MAX]; /* may be of a later release */
-		char origin[128];        /* the time and the user */
+		/* May be an id that only a newer GaussHA version knows. */
+		char id[FINDING_ID_MAX];
+		char origin[128]; /* when and by whom it was accepted */
 	} list[ACCEPTANCES_MAX];
 };
 
-/* These return false and set *why on failure.  xml is the section crm_config.
+/*
+ * These two functions read the accepted findings, and return false and set *why
+ * on failure. xml is the CIB's section crm_config.
  */
 bool acceptances_parse(const char *xml, size_t n,
     struct acceptances *ret_acceptances, struct why *why);
@@ -34,8 +37,10 @@ bool acceptances_have(const struct acceptances *acceptances, const char *id);
 void acceptances_apply(
     const struct acceptances *acceptances, struct findings *findings);
 
-/* Returns false and sets *why if this id cannot be accepted, or with undo, if
- * it is unknown. */
+/*
+ * Returns false and sets *why if the finding with this id cannot be accepted.
+ * With undo, fails only if the id is unknown.
+ */
 bool decide_acceptance(const struct acceptances *present, const char *id,
     bool undo, struct why *why);
 

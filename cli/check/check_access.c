@@ -22,9 +22,11 @@ trusts_a_node(const struct check_database *database)
 	return false;
 }
 
-/* Warns if local users of a node can log in as the owner.  They can if
- * pg_hba.conf trusts the addresses of the nodes and local_access does not
- * exclude them. */
+/*
+ * Warns if any local user of a node can log in as the database's owner. That is
+ * so if pg_hba.conf trusts the nodes' addresses and the parameter local_access
+ * does not exclude other users.
+ */
 static void
 check_local_users(const struct examined_database *at)
 {

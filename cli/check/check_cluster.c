@@ -56,13 +56,18 @@ check_observe_cluster(struct check_cluster *ret_cluster)
 }
 
 #define ATTRIBUTE_MS 3000
-/* Pacemaker clears the fail count when it retries a start, usually after a
- * minute.  The agent's attribute with the time of its last failure covers that
- * retry, and counts for this long. */
+/*
+ * How long a virtual IP still counts as failed after the failure time that its
+ * agent has stored in a node attribute. That attribute is needed because
+ * Pacemaker clears the fail count when it retries a start, usually after a
+ * minute.
+ */
 #define MARK_RECENT_S 120
 
-/* Returns true if a node's attribute is a number of at least this size, or
- * Pacemaker's INFINITY. */
+/*
+ * Returns true if, on some node, this attribute is a number >= least, or
+ * Pacemaker's INFINITY.
+ */
 static bool
 has_at_least(const char *attribute, long long least)
 {
@@ -79,10 +84,12 @@ has_at_least(const char *attribute, long long least)
 	return false;
 }
 
-/* Returns true if the address runs nowhere because its start has failed.  It
- * also runs nowhere if it is disabled, or while the primary is in another zone.
- * An old failure attribute proves nothing, because a successful start does not
- * remove it. */
+/*
+ * Returns true if the virtual IP runs nowhere because its start has failed.
+ * Both conditions are checked, because a virtual IP also runs nowhere if it is
+ * disabled, or while the primary is in another zone. An old failure attribute
+ * is ignored, because a successful start does not remove it.
+ */
 static bool
 has_failed(const char *vip)
 {
@@ -130,9 +137,11 @@ decide_leftover_is_of(const struct cib *cib,
 	return strcmp(what, database) == 0;
 }
 
-/* Returns true if the constraint would prevent the switchover.  Ignores a rule
- * without a node: pcs always names one, so an administrator has written the
- * rule. */
+/*
+ * Returns true if the constraint would prevent the switchover. Ignores a
+ * constraint that names no node: pcs always names one, so an administrator must
+ * have written that constraint.
+ */
 static bool
 prevents_switchover(
     const struct cib_leftover *leftover, const char *primary, const char *to)
@@ -244,7 +253,10 @@ check_leftovers(const struct cib *cib, struct findings *findings)
 	}
 }
 
-/* Returns the invalid parameter that the error names first. */
+/*
+ * Returns the name of the invalid parameter that appears first in
+ * database->error.
+ */
 static const char *
 invalid_parameter(const struct cib_database *database)
 {
@@ -311,8 +323,10 @@ is_of(const struct cib_bond *bond, const struct cib_vip *vip,
 		   strcmp(bond->with, database->name) == 0);
 }
 
-/* Returns true if a mandatory order, or colocation, ties the address to the
- * primary of some database. */
+/*
+ * Returns true if a mandatory constraint ties the virtual IP to the primary of
+ * some database: an order if by_order is set, otherwise a colocation.
+ */
 static bool
 is_bound(const struct cib *cib, const struct cib_vip *vip, bool by_order)
 {
@@ -326,8 +340,10 @@ is_bound(const struct cib *cib, const struct cib_vip *vip, bool by_order)
 	return false;
 }
 
-/* Checks that the address follows the primary.  Returns false without findings
- * if no database is configured. */
+/*
+ * Checks that constraints tie the virtual IP to the primary. Returns false
+ * without findings if no database is configured.
+ */
 static bool
 check_bonds(
     const struct cib *cib, const struct cib_vip *vip, struct findings *findings)

@@ -17,12 +17,13 @@ struct findings;
 
 struct check_cluster {
 	bool is_there;
-	bool is_late; /* timed out, may still run */
+	bool is_late; /* Pacemaker timed out, but may be running */
 	struct cib cib;
-	/* nodes that use a virtual address as their own */
+	/* For each virtual IP, the node that has it as its own address. */
 	char vip_owners[CIB_THINGS_MAX][64];
-	bool vip_has_failed[CIB_THINGS_MAX]; /* failed to start, runs nowhere */
-	struct why why;                      /* why the CIB could not be read */
+	/* For each virtual IP: its start has failed, and it runs nowhere. */
+	bool vip_has_failed[CIB_THINGS_MAX];
+	struct why why; /* why the CIB could not be read */
 };
 
 void check_observe_cluster(struct check_cluster *ret_cluster);

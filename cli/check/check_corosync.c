@@ -69,8 +69,10 @@ check_gateway_section(
 	static struct config config;
 	static struct setting setting;
 
-	/* Valid values for all other settings, which decide_check_corosync()
-	 * checks. */
+	/*
+	 * Fill in valid values for all other settings; decide_check_corosync()
+	 * checks the real ones.
+	 */
 	config = *rows;
 	config.has_device = true;
 	config.device_votes = 1;
@@ -103,8 +105,10 @@ read_cmap(struct settings *settings, bool *ret_is_late)
 	return true;
 }
 
-/* Counts the nodes for which Pacemaker has no name.  It names a node without a
- * name after its first link, unless that is an IP address. */
+/*
+ * Counts the nodes for which Pacemaker has no name. If corosync.conf gives a
+ * node no name, Pacemaker uses its ring0_addr, unless that is an IP address.
+ */
 static unsigned
 count_nameless(const struct settings *settings, unsigned nnodes)
 {
@@ -138,8 +142,10 @@ list_nodes(const struct settings *settings, struct check_corosync *corosync)
 	}
 }
 
-/* Finds a new node that has the node id of a removed one.  Pacemaker identifies
- * nodes by their id, and uses the removed node's name for it. */
+/*
+ * Finds a new node that has the node id of a removed one. Pacemaker identifies
+ * nodes by their id, so it calls the new node by the removed node's name.
+ */
 static void
 find_mistaken(const struct settings *settings, struct check_corosync *corosync)
 {
@@ -166,7 +172,9 @@ find_mistaken(const struct settings *settings, struct check_corosync *corosync)
 	}
 }
 
-/* Copies the first number of votes that is not 1. */
+/*
+ * Copies the first value of quorum_votes that is not 1, or "" if there is none.
+ */
 static void
 find_votes(const struct settings *settings, unsigned nnodes, char ret_votes[8])
 {
@@ -404,9 +412,11 @@ decide_check_corosync_lease_ms(const struct check_corosync *corosync)
 	return corosync->is_known ? check_corosync_times(corosync).lease_ms : 0;
 }
 
-/* Reports an expected_votes that is too low, for example because it is older
- * than the quorum device.  It is not needed: corosync counts the votes in
- * nodelist itself. */
+/*
+ * Reports an expected_votes that is too low, for example because it was set
+ * before the quorum device was added. The setting is unnecessary, because
+ * Corosync counts the votes in nodelist itself.
+ */
 static void
 check_expected_votes(
     const struct check_corosync *corosync, struct findings *findings)
@@ -502,9 +512,10 @@ decide_check_corosync_prefer_node(
 	    other);
 }
 
-/* Returns true if two nodes have no quorum device, but the database's
- * replconninfo names a third node. Then the remedy is to add that node, and pcs
- * removes two_node. */
+/*
+ * In this case the remedy is to add the third node, whereupon pcs removes
+ * two_node.
+ */
 bool
 decide_check_corosync_awaits_node(const struct check_facts *facts)
 {
@@ -514,7 +525,7 @@ decide_check_corosync_awaits_node(const struct check_facts *facts)
 	       lacks_node(facts);
 }
 
-/* An even number of nodes needs a quorum device. */
+/* Reports a cluster that has an even number of nodes but no quorum device. */
 static void
 report_no_device(const struct check_facts *facts, struct findings *findings)
 {
@@ -536,8 +547,10 @@ report_no_device(const struct check_facts *facts, struct findings *findings)
 	decide_check_corosync_prefer_node(facts, finding);
 }
 
-/* Suggests to set two_node to 0, which corosync applies immediately.  Some
- * versions ignore it if the line is removed instead. */
+/*
+ * Reports two_node. The remedy sets it to 0, which Corosync applies
+ * immediately; some versions would not notice if the line were removed instead.
+ */
 static void
 check_two_node(const struct check_corosync *corosync, struct findings *findings)
 {
@@ -548,8 +561,10 @@ check_two_node(const struct check_corosync *corosync, struct findings *findings)
 		    "in /etc/corosync/corosync.conf, quorum: two_node: 0; then pcs cluster sync && pcs cluster reload corosync");
 }
 
-/* Reports features of votequorum that allow two quorate parts.  Corosync reads
- * their settings only when it starts. */
+/*
+ * Reports features of votequorum that let two partitions be quorate at once.
+ * Corosync reads their settings only when it starts.
+ */
 static void
 check_features(const struct check_corosync *corosync, struct findings *findings)
 {

@@ -23,7 +23,7 @@ struct why;
 struct check_corosync {
 	bool is_known; /* the settings were read, from the daemon or the file */
 	bool runs, is_encrypted;
-	bool is_late; /* timed out, may still run */
+	bool is_late; /* Corosync timed out, but may be running */
 	unsigned nnodes, nlinks;
 	char addresses[4096]; /* of all nodes and links, separated by blanks */
 	struct check_node {
@@ -31,15 +31,18 @@ struct check_corosync {
 		char name[64];
 	} nodes[SETTINGS_NODES_MAX];
 	unsigned nnameless; /* nodes without a name for Pacemaker */
-	/* A node whose id Pacemaker still maps to a removed node, and that
-	 * node's name; or "". */
+	/*
+	 * A node that has the node id of a removed node, and the removed node's
+	 * name, which Pacemaker still uses for that id. Both are "" if there is
+	 * none.
+	 */
 	char mistaken[64], mistaken_for[64];
 	bool has_provider;   /* quorum.provider is set */
 	char votes[8];       /* first quorum_votes other than 1, or "" */
 	long expected_votes; /* 0 if not configured */
 	struct why refusal;  /* error of "corosync -t", or "" */
 	long token_ms, consensus_ms, retransmits; /* totem's timeouts */
-	/* The tolerance of corosync.conf; 0 if it has none. */
+	/* The tolerance for stalls that corosync.conf sets; 0 if none. */
 	unsigned file_tolerance_s;
 	/* settings_complete_tolerance_s() of the running Corosync and of
 	 * corosync.conf */
@@ -58,7 +61,10 @@ struct check_corosync {
 	char gateways[SETTINGS_VALUE_MAX], relay[16];
 };
 
-/* Returns the tolerance, and the keepers' times, for these settings. */
+/*
+ * Returns the tolerance for stalls and the timing of the keepers' lease that
+ * follow from these Corosync settings.
+ */
 static inline struct lease_times
 check_corosync_times(const struct check_corosync *corosync)
 {
@@ -114,8 +120,10 @@ void decide_check_corosync(
  * timeouts, or 0 if these are unknown. */
 int64_t decide_check_corosync_lease_ms(const struct check_corosync *corosync);
 
-/* Returns whether two nodes without a quorum device await a third one, which
- * the database's configuration already names. */
+/*
+ * Returns true if the cluster has two nodes and no quorum device, but the
+ * database's replconninfo already names a third node.
+ */
 bool decide_check_corosync_awaits_node(const struct check_facts *facts);
 
 /* If replconninfo names more nodes than the cluster has, as during gaussha

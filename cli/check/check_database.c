@@ -127,8 +127,11 @@ run_for_version(const struct instance *instance, const char *program,
 	return runs;
 }
 
-/* Some releases print "gs_ctl (openGauss) 9.2.4", the version of PostgreSQL
- * from which they derive. The server prints the release. */
+/*
+ * Checks that gs_ctl runs, and reads its version. In some openGauss releases it
+ * prints "gs_ctl (openGauss) 9.2.4", the PostgreSQL version from which they
+ * derive; then the version of gaussdb is read instead.
+ */
 static void
 try_gs_ctl(const struct instance *instance, struct check_database *database)
 {
@@ -166,9 +169,12 @@ store_setting(const struct conf_entry *entry, void *context)
 		database->parse_workers = strtol(entry->value, NULL, 0);
 }
 
-/* Finds the lines of pg_hba.conf that trust hosts other than the nodes.  nodes
- * has Corosync's addresses.  If it is empty or contains a host name, the hosts
- * of replconninfo also count as nodes.  Those of the other region always do. */
+/*
+ * Finds the lines of pg_hba.conf that trust hosts other than the nodes. nodes
+ * lists Corosync's addresses. If that list is empty or contains a host name,
+ * the hosts of replconninfo also count as nodes. The hosts of the other region
+ * always count as nodes.
+ */
 static void
 find_strangers(
     const char *hba, const char *nodes, struct check_database *database)
@@ -194,8 +200,10 @@ find_strangers(
 	    hba, database->owner, hosts, database->strangers);
 }
 
-/* Finds out which nodes pg_hba.conf trusts.  The local node must be one of
- * them: a rebuild copies the file from another node. */
+/*
+ * Finds out which nodes pg_hba.conf trusts. The file must trust the local node
+ * too, because a rebuild copies it from one node to another.
+ */
 static void
 read_peers(const struct instance *instance, const char *nodes,
     struct check_database *database)
@@ -224,8 +232,10 @@ read_peers(const struct instance *instance, const char *nodes,
 	find_strangers(hba, nodes, database);
 }
 
-/* Finds the port in use and the port after the next start.  They differ if the
- * port was changed in postgresql.conf, which has no visible effect before. */
+/*
+ * Finds the port in use and the port after the next start. They differ if the
+ * port was changed in postgresql.conf, which takes effect only at a restart.
+ */
 static void
 find_ports(const struct instance *instance, struct check_database *database)
 {
@@ -304,8 +314,10 @@ suggest_setting(const struct examined_database *at, struct finding *finding,
 	suggest_gs_guc(at, finding, "reload", setting);
 }
 
-/* Reports a harmful setting.  One in an included file gets no remedy, because
- * gs_guc does not edit such files. */
+/*
+ * Reports a harmful setting. If the setting is in an included file, the finding
+ * gets no remedy, because gs_guc does not edit such files.
+ */
 static void
 report_harmful(
     const struct examined_database *at, const struct harmful_setting *harmful)
@@ -329,7 +341,10 @@ report_harmful(
 				   : "");
 }
 
-/* Skips the fatal value that is already reported as the node's defect. */
+/*
+ * Reports harmful settings, except one that is already reported as the reason
+ * why the node would not start.
+ */
 static void
 check_settings(const struct examined_database *at)
 {
@@ -386,8 +401,10 @@ check_archive_gap(const struct examined_database *at)
 		    gap->next);
 }
 
-/* A user's or database's own synchronous_commit overrides postgresql.conf, and
- * is easily overlooked. */
+/*
+ * Reports users and databases whose own synchronous_commit does not wait for a
+ * standby. Such a setting overrides postgresql.conf, and is easily overlooked.
+ */
 static void
 check_own_levels(const struct examined_database *at)
 {
@@ -408,9 +425,10 @@ check_own_levels(const struct examined_database *at)
 }
 
 /*
- * Returns whether the server can start with hot_standby=on and several
- * recovery_parse_workers. openGauss before 5.1 and Lite servers cannot.  Later
- * versions do not show whether they are Lite servers.
+ * Returns whether the server can start with both hot_standby=on and several
+ * recovery_parse_workers. openGauss before 5.1 and Lite servers cannot. For
+ * later versions the result is unknown, because a Lite server may not identify
+ * itself.
  */
 static enum known
 has_both(const struct check_database *database)
@@ -448,8 +466,11 @@ check_hot_standby(const struct examined_database *at)
 		    "set", "hot_standby=on");
 }
 
-/* Reports that uce_detection has no effect.  It looks for memory errors in the
- * crash report that the server writes with enable_ffic_log=on. */
+/*
+ * Reports that the parameter uce_detection has no effect. It relies on the
+ * crash report, which the server writes only with enable_ffic_log=on, to detect
+ * memory errors.
+ */
 static void
 check_crash_report(const struct examined_database *at)
 {
@@ -475,8 +496,7 @@ listens_to(const char *addresses, const char *ip)
 	       items_have(addresses, ip);
 }
 
-/* A server that listens only on certain addresses must also listen on the
- * virtual ones. */
+/* Reports each virtual IP that listen_addresses does not cover. */
 static void
 check_listening(const struct examined_database *at)
 {
@@ -506,7 +526,10 @@ suggest_peer(const struct examined_database *at, struct finding *finding,
 	suggest_gs_guc(at, finding, "set", setting);
 }
 
-/* The remedy is a reload, after the administrator has edited pg_hba.conf. */
+/*
+ * Sets the finding's remedy: the administrator edits pg_hba.conf, and then
+ * reloads the server.
+ */
 static void
 suggest_edit(const struct examined_database *at, struct finding *finding,
     const char *edit)
@@ -544,8 +567,10 @@ suggest_rule(const struct examined_database *at, struct finding *finding,
 		findings_set_remedy(finding, "%s", command);
 }
 
-/* Returns true if the entry in replconninfo may be that of a removed node,
- * which must not be trusted again.  Only the keeper knows this. */
+/*
+ * Returns true if replconninfo may still name a removed node, which pg_hba.conf
+ * must not trust again. Only the keeper knows this.
+ */
 static bool
 may_be_removed(const struct examined_database *at)
 {
@@ -587,7 +612,10 @@ check_peers(const struct examined_database *at)
 	}
 }
 
-/* Returns true if the line trusts only one host, and replconninfo names it. */
+/*
+ * Returns true if this line of pg_hba.conf trusts a single host, and
+ * replconninfo names that host.
+ */
 static bool
 is_peer(
     const struct check_database *database, const struct hba_stranger *stranger)

@@ -24,7 +24,8 @@ struct instance;
 
 struct check_peer {
 	char host[64];
-	bool is_trusted;   /* pg_hba.conf lets the owner connect from there */
+	/* pg_hba.conf trusts the database's owner from this host. */
+	bool is_trusted;
 	unsigned obstacle; /* see hba_find_obstacle() */
 };
 
@@ -45,13 +46,15 @@ struct check_database {
 	struct why unfit;
 	char owner[64];
 	unsigned uid;
-	unsigned port_now, port_next; /* port_next: after a restart */
-	unsigned open_port;           /* replconninfo_find_open_port() */
+	/* The server's port, now and after a restart. */
+	unsigned port_now, port_next;
+	unsigned open_port; /* replconninfo_find_open_port() */
 	bool gs_ctl_runs, gs_ctl_is_late;
 	struct why gs_ctl_why;
 	char gs_ctl_version[96];
 	unsigned version[2]; /* openGauss's; 0 if unknown */
-	bool is_lite;        /* by the version string, which may omit it */
+	/* The version string says Lite; not every Lite build does. */
+	bool is_lite;
 	struct setting_facts settings;
 	char hot_standby[16], remote_read_mode[24], listen_addresses[256];
 	char enable_ffic_log[16], enable_thread_pool[16];
@@ -62,12 +65,14 @@ struct check_database {
 		char whose[160]; /* user or database, e.g. "user app" */
 		char level[32];
 	} own_levels[8];
-	struct why refusal;     /* why the server refuses a file, or "" */
+	/* Why the server would reject a configuration file, or "". */
+	struct why refusal;
 	char recovery_slot[64]; /* see gauss/markers/restore_files.h; or "" */
 	unsigned npeers;        /* other nodes in replconninfo */
-	struct check_peer
-	    peers[PEERS_MAX + 1]; /* followed by this node's own address */
-	unsigned nhosts;          /* npeers, or npeers + 1 */
+	/* The other nodes, followed by this node's own address. */
+	struct check_peer peers[PEERS_MAX + 1];
+	/* Used entries of peers: npeers, or npeers + 1 with this node. */
+	unsigned nhosts;
 	unsigned nstrangers;
 	struct hba_stranger strangers[HBA_STRANGERS_MAX];
 	struct why unreadable; /* what could not be read, or "" */
@@ -97,7 +102,9 @@ bool decide_check_database_has_filter(const char *local_access);
 void check_observe_wal(
     const struct instance *instance, struct check_database *database);
 
-/* Reports kept WAL, slow replay, and logical slots that a failover would lose.
+/*
+ * Reports WAL that accumulates, slow replay, and logical slots that a failover
+ * would lose.
  */
 void decide_check_wal(
     const struct check_facts *facts, struct findings *findings);

@@ -26,12 +26,15 @@ struct check_facts {
 	struct check_gateway gateway;
 	struct check_cluster cluster;
 	struct check_keeper keeper;
-	struct timeouts timeouts;  /* only read if there is a tolerance */
-	struct why timeouts_error; /* why they are incomplete, or "" */
+	struct timeouts timeouts;  /* read only if a tolerance is set */
+	struct why timeouts_error; /* why timeouts is incomplete, or "" */
 	struct check_database databases[CIB_THINGS_MAX];
 };
 
-/* Findings are in the order in which a cluster is set up. */
+/*
+ * Applies all rules to the facts. The findings are in the order in which a
+ * cluster is set up.
+ */
 void decide_check(
     const struct check_facts *facts, struct findings *ret_findings);
 

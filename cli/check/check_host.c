@@ -123,9 +123,12 @@ find_version(const char *output, char *ret_version, size_t size)
 	ret_version[n] = '\0';
 }
 
-/* Some programs print their version and exit with a status other than 0.  From
- * 126 on, the status means that the program could not be started.  A program
- * that timed out or was killed by a signal was started. */
+/*
+ * Derives from a run with --version whether the program is installed, and its
+ * version. Some programs print their version and exit with a status other than
+ * 0, so only a status from 126 on means that the program could not be started.
+ * A program that timed out or was killed by a signal counts as installed.
+ */
 static void
 read_version(const struct run *tool, struct check_version *ret_version)
 {
@@ -152,8 +155,10 @@ host_observe_versions(
 		read_version(&tools[i], &ret_versions[i]);
 }
 
-/* Reads the value in effect, whichever file sets it.  It is unknown before
- * systemd 243. */
+/*
+ * Reads the OOMPolicy that is in effect for pacemaker.service. systemd before
+ * 243 does not have this property.
+ */
 static void
 read_oom_policy(struct check_host *host)
 {
@@ -184,8 +189,11 @@ read_firewall(struct check_host *host)
 	host->opens_pcsd_port = tool_run(port, &tool, &why);
 }
 
-/* Returns true if the metrics service has failed and its timer is active.  The
- * service alone would remain failed after the timer was stopped. */
+/*
+ * Returns true if the metrics service has failed and its timer is active. The
+ * timer is checked too, because the service stays in the state "failed" after
+ * the timer was stopped.
+ */
 static bool
 metrics_timer_fails(void)
 {
@@ -201,7 +209,7 @@ metrics_timer_fails(void)
 	       tool_run(timer, &tool, &why);
 }
 
-/* The kernel reports whether a time service synchronises its clock. */
+/* Asks the kernel whether a time service synchronises the system clock. */
 static enum known
 read_clock(void)
 {
@@ -295,8 +303,11 @@ decide_check_programs(
 	}
 }
 
-/* Reports RemoveIPC once, for the owner with the highest uid, because systemd
- * spares only system users. */
+/*
+ * Reports logind's RemoveIPC at most once. systemd spares only system users,
+ * which have low uids, so it suffices to check the database owner with the
+ * highest uid.
+ */
 static void
 check_ipc(const struct check_facts *facts, struct findings *findings)
 {
@@ -335,8 +346,11 @@ check_packet_user(const struct check_host *host, struct findings *findings)
 #define PCSD_RISK                                                              \
 	"every host can reach pcsd at 2224/tcp, and with the password of hacluster become root on all nodes"
 
-/* Reports a pcsd that every host can reach, but only in a running cluster.
- * Before that, pcsd must be open to nodes that it does not know yet. */
+/*
+ * Reports a pcsd that every host can reach, but only in a running cluster.
+ * While a cluster is being set up, pcsd must be open to nodes that it does not
+ * know yet.
+ */
 static void
 check_pcsd(const struct check_facts *facts, struct findings *findings)
 {
@@ -378,8 +392,10 @@ check_clock(const struct check_host *host, struct findings *findings)
 	    "%s", remedy);
 }
 
-/* Reports a failing metrics timer, unless the keeper is down: that makes the
- * service fail too, and has its own finding. */
+/*
+ * Reports a failing metrics timer, unless the keeper is down. A keeper that is
+ * down also makes the metrics service fail, and is reported separately.
+ */
 static void
 check_metrics(const struct check_facts *facts, struct findings *findings)
 {
@@ -401,16 +417,21 @@ decide_check_host(const struct check_facts *facts, struct findings *findings)
 	check_pcsd(facts, findings);
 	check_clock(&facts->host, findings);
 	check_metrics(facts, findings);
-	/* With databases configured, decide_check_watchdog() covers this. */
+	/*
+	 * If a database is configured, decide_check_watchdog() checks the
+	 * watchdog instead.
+	 */
 	if (facts->cluster.cib.ndatabases == 0)
 		decide_check_watchdog_of_host(
 		    &facts->watchdog, "host", findings);
 }
 
-/* Returns true if the configured quorum device would not start at boot.
- * Pacemaker's unit starts Corosync, Corosync's starts the keeper and the quorum
- * device if they are enabled, and the placeholder corosync-qdevice starts
- * gaussha-quorumd. */
+/*
+ * Returns true if the configured quorum device would not start at boot.
+ * Pacemaker's unit starts Corosync. Corosync's unit starts the keeper and the
+ * quorum device if they are enabled. The placeholder unit corosync-qdevice also
+ * starts gaussha-quorumd.
+ */
 static bool
 lacks_device(const struct check_facts *facts)
 {

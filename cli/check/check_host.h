@@ -39,24 +39,27 @@ enum check_unit {
 struct check_version {
 	bool is_there;
 	bool is_late;     /* timed out */
-	char version[48]; /* "" if not reported */
+	char version[48]; /* "" if the program printed no version */
 };
 
 struct check_host {
-	char node[64]; /* its name in Pacemaker */
+	char node[64]; /* this host's node name in Pacemaker */
 	struct check_version programs[PROGRAMS_COUNT];
 	bool is_debian; /* packages come from apt, otherwise dnf */
-	enum known enabled[UNITS_COUNT]; /* at boot */
+	/* Whether systemd starts each unit at boot. */
+	enum known enabled[UNITS_COUNT];
 	bool runs_pcsd, runs_firewalld;
 	/* Whether firewalld's default zone opens the service high-availability,
 	 * and pcsd's port, to every host. */
 	bool opens_service, opens_pcsd_port;
 	enum known removes_ipc;
-	bool profile_names_libraries; /* in /etc/profile */
-	char oom_policy[16];          /* of pacemaker.service, "" if unknown */
+	/* /etc/profile loads the libraries of openGauss's installer. */
+	bool profile_names_libraries;
+	char oom_policy[16]; /* of pacemaker.service, "" if unknown */
 	enum known clock_is_synchronised;
 	bool metrics_timer_fails;
-	bool runs_chrony, lacks_packet_user; /* PRIVILEGE_USER */
+	/* lacks_packet_user: the account PRIVILEGE_USER does not exist. */
+	bool runs_chrony, lacks_packet_user;
 };
 
 void check_observe_host(struct check_host *ret_host);
@@ -81,7 +84,10 @@ bool host_profile_names_libraries(const char *text);
  * whichever file set it. */
 bool host_root_profile_names_libraries(void);
 
-/* Adds the warning that /etc/profile loads the installer's libraries. Pure. */
+/*
+ * Adds the warning that /etc/profile loads the libraries of openGauss's
+ * installer. Pure.
+ */
 void decide_profile(struct findings *findings);
 
 /* The first part of decide_check(), which needs only the facts of the host. */

@@ -14,7 +14,7 @@
 #include "gauss/defect.h"
 #include "lib/text.h"
 
-#define STANDBY_MS 5000 /* for Pacemaker's answer */
+#define STANDBY_MS 5000 /* timeout of the query for nodes in standby mode */
 #define NAMES_MAX  1024
 
 typedef bool node_test(
@@ -93,7 +93,9 @@ check_observe_keeper(struct check_keeper *ret_keeper)
 		    ret_keeper->in_standby);
 }
 
-/* All databases have the same keepers, so the first one stands for the cluster.
+/*
+ * Returns the list of nodes of the first database. It represents the cluster,
+ * because all databases have the same keepers.
  */
 static const struct status_node *
 first_node(const struct check_keeper *keeper)
@@ -140,9 +142,7 @@ decide_check_keeper_retains_peer(
 	return false;
 }
 
-/*
- * The keeper's findings.
- */
+/* The functions below pass on the findings of the keeper. */
 
 static bool
 is_of_kind(const struct status_defect *defect, enum defect_kind kind)
@@ -150,9 +150,11 @@ is_of_kind(const struct status_defect *defect, enum defect_kind kind)
 	return strcmp(defect->kind, decide_defect_text(kind)) == 0;
 }
 
-/* Returns true if gaussha check finds this node's defect by itself.  It
- * examines the local files again, because the keeper's report is some seconds
- * old. */
+/*
+ * Returns true if gaussha check detects this node's defect by itself, so that
+ * the keeper's finding can be skipped. gaussha check reads the local files
+ * again, whereas the keeper's report is some seconds old.
+ */
 static bool
 is_examined_here(
     const struct check_keeper *keeper, const struct status_node *node)
@@ -186,7 +188,10 @@ is_forecast(const struct finding *finding)
 	       finding_is(finding, FINDING_FAILOVER_UNSAFE);
 }
 
-/* Returns true if another finding says the same. */
+/*
+ * Returns true if another finding reports the same problem as this finding of
+ * the keeper.
+ */
 static bool
 is_redundant(const struct check_facts *facts,
     const struct status_database *database, const struct finding *finding)
@@ -238,7 +243,10 @@ show_findings(const struct check_facts *facts,
 			continue;
 		TEXT_COPY(finding.subject,
 		    subject == NULL ? database->name : subject);
-		/* Without a majority, a new node's start would fail again. */
+		/*
+		 * If the keepers lack a majority, a new node's start would fail
+		 * again, so suggest correcting the votes first.
+		 */
 		if (is_forecast(&finding) ||
 		    is_about_failed_start(database, &finding))
 			decide_check_corosync_prefer_votes(facts, &finding);
@@ -247,11 +255,12 @@ show_findings(const struct check_facts *facts,
 	findings->n = nkept;
 }
 
-/*
- * Rules about the status.
- */
+/* The rules that gaussha check itself applies to the keeper's status. */
 
-/* openGauss compares application names without regard to case. */
+/*
+ * Reports two nodes with the same application_name. openGauss compares these
+ * names without regard to case.
+ */
 static void
 check_shared_name(const struct status_node *a, const struct status_node *b,
     struct findings *findings)
@@ -302,8 +311,10 @@ check_names(const char *database, const char *parameter, const char *names,
 			    parameter);
 }
 
-/* Counts the standbys of this cluster that may be synchronous. A node that only
- * votes is not in replconninfo. */
+/*
+ * Counts the standbys of this cluster that may be synchronous. A node without a
+ * database, which only votes, is not in replconninfo and so is not counted.
+ */
 static int
 count_standbys(const struct check_facts *facts, unsigned i, const char *nodes)
 {
@@ -319,8 +330,10 @@ count_standbys(const struct check_facts *facts, unsigned i, const char *nodes)
 	return n;
 }
 
-/* Reports the settings that remain after a pair has grown, or after gaussha
- * survive. */
+/*
+ * Reports parameters for a cluster of two nodes that remain after the cluster
+ * has grown, or after gaussha survive.
+ */
 static void
 check_pair_settings(
     const struct cib_database *of, int nstandbys, struct findings *findings)
@@ -372,8 +385,10 @@ check_preferences(const struct check_facts *facts, struct findings *findings)
 	}
 }
 
-/* Reports that nodes have different releases.  Such a cluster works, except for
- * features that the older release lacks. */
+/*
+ * Reports that the nodes run different GaussHA versions. Such a cluster works,
+ * except for features that the older version lacks.
+ */
 static void
 check_releases(const struct check_facts *facts, struct findings *findings)
 {
@@ -398,9 +413,12 @@ check_releases(const struct check_facts *facts, struct findings *findings)
 	    newest, behind.text);
 }
 
-/* Reports offline nodes.  It uses Corosync's node list, because a keeper knows
- * only the nodes that it has seen.  Without a database or without Corosync it
- * knows none, not even its own. */
+/*
+ * Reports offline nodes. They are taken from Corosync's node list, because a
+ * keeper knows only the nodes that it has seen. Nothing is reported if the
+ * keeper knows no online node, as is the case without a database or without
+ * Corosync.
+ */
 static void
 check_offline(const struct check_facts *facts, struct findings *findings)
 {
@@ -475,8 +493,10 @@ find_local_access(const struct cib *cib, const char *database)
 	return "";
 }
 
-/* Reports a node whose packet filter does not enforce local_access.  A status
- * without a filter means that there are no rules, as before 0.5.0. */
+/*
+ * Reports a node whose packet filter does not enforce local_access. If the
+ * node's status names no filter, as before 0.5.0, the node has no filter rules.
+ */
 static void
 check_filter(const struct cib *cib, const char *database,
     const struct status_node *node, struct findings *findings)
@@ -539,8 +559,10 @@ decide_check_keeper(const struct check_facts *facts, struct findings *findings)
 		return;
 	}
 	findings_add(findings, SEVERITY_OK, "keeper", "it answers");
-	/* If this node was removed, the rest of its keeper's status describes
-	 * the former cluster, so skip it. */
+	/*
+	 * If this node was removed from the cluster, the rest of its keeper's
+	 * status is out of date, so skip it.
+	 */
 	if (!facts->corosync.is_known && lacks_majority(keeper))
 		return;
 	if (keeper->databases != NULL &&

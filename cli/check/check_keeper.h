@@ -21,9 +21,15 @@ struct check_keeper {
 	int64_t self; /* this node's id */
 	/* Valid until the next call of check_observe_keeper(). */
 	const struct status_database *databases;
-	/* Pacemaker's nodes in standby; read only if a database is down. */
+	/*
+	 * The nodes in Pacemaker's standby mode; read only if a database is
+	 * down.
+	 */
 	char in_standby[STANDBY_NODES_MAX];
-	/* The longest stall that the keeper has seen, or 0, and its time. */
+	/*
+	 * The longest stall of a node or the network that the keeper has seen,
+	 * or 0, and when it happened.
+	 */
 	long stall_ms;
 	char stall_time[24];
 };
@@ -35,9 +41,12 @@ void check_observe_keeper(struct check_keeper *ret_keeper);
 bool decide_check_keeper_lacks_vote(
     const struct check_keeper *keeper, unsigned nnodes);
 
-/* Returns true if the only node of a cluster keeps a removed node in
- * replconninfo, because the server needs one entry there.  If the keeper does
- * not answer, or is older than 0.7.0, this is assumed of every single node. */
+/*
+ * Returns true if the only node of a cluster keeps a removed node in
+ * replconninfo, because the server needs one entry there. If the keeper does
+ * not answer, or is older than 0.7.0, the result is true for any cluster of one
+ * node.
+ */
 bool decide_check_keeper_retains_peer(
     const struct check_keeper *keeper, const char *name, unsigned nnodes);
 

@@ -14,7 +14,10 @@
 #include "lib/worker.h"
 
 #define ANSWER_MS 2000
-/* After so many servers have timed out, the region counts as absent. */
+/*
+ * After this many servers of the other region have timed out, its remaining
+ * servers are not queried.
+ */
 #define SILENT_MAX 2
 
 static const char *const names[] = CHECK_REGION_NAMES;
@@ -78,7 +81,10 @@ query_in_child(const struct instance *instance, const void *peer,
 	read_settings(session, deadline, &reply->server);
 }
 
-/* Another host's text must not control the terminal. */
+/*
+ * Replaces control characters, so that text from another host cannot control
+ * the terminal.
+ */
 static void
 make_printable(char *text, size_t size)
 {
@@ -87,7 +93,10 @@ make_printable(char *text, size_t size)
 		memset(text, '?', text_control_length(text));
 }
 
-/* peer is NULL for this node's server. Returns false if it times out. */
+/*
+ * Reads the settings of the server at peer, or of this node's server if peer is
+ * NULL. Returns false after a timeout.
+ */
 static bool
 query_server(const struct instance *instance, const struct peer_address *peer,
     struct check_region_server *ret_server)
@@ -177,8 +186,11 @@ check_denials(const struct examined_link *at)
 			    "gaussha check   # on %s", region->other.hosts[i]);
 }
 
-/* Returns the hash of the repl_uuid that the server demands and sends, or "".
- * The mode has no effect without one. */
+/*
+ * Returns the hash of the repl_uuid with which the server authenticates
+ * replication, or "" if it uses none. repl_auth_mode=uuid has no effect without
+ * a repl_uuid.
+ */
 static const char *
 uuid_hash_of(const struct check_region_server *server)
 {
@@ -225,9 +237,11 @@ is_in_directory(const char *path, const char *directory)
 	       (strncmp(path, directory, n) == 0 && path[n] == '/');
 }
 
-/* Checks that replication uses TLS, with a certificate outside of the data
- * directory, because a rebuild does not copy it.  A server starts without the
- * certificate, and its standbys then stream without TLS. */
+/*
+ * Checks that replication uses TLS, and that the certificate is outside of the
+ * data directory, because a rebuild does not copy it. A server that lacks the
+ * certificate still starts, and its standbys then stream without TLS.
+ */
 static void
 check_tls(const struct examined_link *at)
 {
@@ -251,10 +265,12 @@ check_tls(const struct examined_link *at)
 		    "copy them to another directory, set ssl_cert_file, ssl_key_file and any ssl_ca_file to their absolute paths, then gaussha restart");
 }
 
-/* Returns true if the server takes no part in openGauss's copying of settings.
- * A WAL sender pushes its settings after a reload, and a receiver fetches them
- * when it connects, even with only_sync_node.  Each obeys only its own
- * sync_config_strategy. */
+/*
+ * Returns true if the server neither sends nor receives settings through
+ * replication. In openGauss a WAL sender pushes its settings after a reload,
+ * and a WAL receiver fetches them when it connects, even with only_sync_node.
+ * Each server obeys only its own sync_config_strategy.
+ */
 static bool
 keeps_settings(const struct check_region_server *server)
 {

@@ -18,7 +18,7 @@ struct instance;
 
 enum check_region_setting {
 	CHECK_REGION_AUTH_MODE, /* "" before openGauss 5.0 */
-	CHECK_REGION_UUID,      /* only its hash */
+	CHECK_REGION_UUID,      /* only the hash of repl_uuid is stored */
 	CHECK_REGION_SSL,
 	CHECK_REGION_CERTIFICATE,
 	CHECK_REGION_KEY,
@@ -42,23 +42,33 @@ enum check_region_setting {
 
 struct check_region_server {
 	bool has_answered;
-	struct why denial; /* why it does not admit this node, or "" */
+	struct why denial; /* why the server rejects this node's login, or "" */
 	char values[CHECK_REGION_SETTINGS][128];
 };
 
-/* All zero without the parameter regions. */
+/*
+ * Facts about both regions. All members are zero unless the resource's
+ * parameter "regions" is set.
+ */
 struct check_region {
 	struct regions_side other;
-	unsigned npeers; /* how many of its hosts replconninfo names */
+	/* How many of the other region's hosts are in replconninfo. */
+	unsigned npeers;
 	struct check_region_server own, servers[REGIONS_HOSTS_MAX];
 	struct tablespace_name tablespaces; /* of this node's server */
 };
 
-/* regions: the value of the parameter. */
+/*
+ * Queries the servers of both regions. regions is the value of the resource's
+ * parameter "regions".
+ */
 void check_observe_region(const struct instance *instance, const char *regions,
     struct check_region *ret_region);
 
-/* database: the name of the resource. */
+/*
+ * Adds the findings about the link between the regions. database is the name of
+ * the resource.
+ */
 void decide_check_region(const struct check_region *region,
     const char *database, const char *owner, const char *datadir,
     struct findings *findings);

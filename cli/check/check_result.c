@@ -59,8 +59,10 @@ check_result_is_same(const struct finding *a, const struct finding *b)
 		   : is_same_problem(a->what.text, b->what.text);
 }
 
-/* In a full list the finding replaces a less severe one, so that the exit
- * status stays right. */
+/*
+ * Appends a finding. If the list is full, the finding replaces a less severe
+ * one, so that the exit status still reflects the worst finding.
+ */
 static void
 append(struct check_result *result, const struct finding *finding,
     uint64_t reporters)
@@ -146,7 +148,10 @@ parse_finding(const struct sent_finding *sent)
 	return finding;
 }
 
-/* The output has one line of JSON, and may also have lines from stderr. */
+/*
+ * Merges another node's output of gaussha check --json into *result. The output
+ * has one line of JSON, and may also have lines from stderr.
+ */
 static bool
 merge_output(struct check_result *result, const char *output, uint64_t reporter)
 {
@@ -185,9 +190,11 @@ has_offline_warning(const struct findings *findings, const char *node)
 	return false;
 }
 
-/* Adds a finding that a node was not checked.  It is no warning if the node is
- * already reported as offline, or runs an older release, since mixed releases
- * are allowed. */
+/*
+ * Adds a finding that a node was not checked. The finding is not a warning if
+ * the node is already reported as offline, or if it runs an older GaussHA
+ * version, because a cluster may mix versions.
+ */
 static void
 add_unchecked(struct check_result *result, const struct remote_node *node,
     const struct why *why)

@@ -78,7 +78,10 @@ is_loose(const char *path, uid_t owner, bool is_parent)
 		       account_find(st.st_uid, &account)));
 }
 
-/* Shortens path to its last part that other users can change, or to "". */
+/*
+ * Shortens path to the deepest file or directory in it that other users can
+ * change, or to "" if there is none.
+ */
 static void
 cut_to_loose(char *path, uid_t owner)
 {

@@ -20,7 +20,9 @@ struct instance;
 
 struct check_server_files {
 	struct defect start, tls; /* see gauss/settings/requirements.h */
-	/* socket file deleted while the server listens */
+	/*
+	 * Path of the socket file if it was deleted while the server listens.
+	 */
 	char lost_socket[256];
 	bool has_single_log;  /* logging_collector is off */
 	bool has_wide_socket; /* see struct server_settings */
@@ -37,7 +39,10 @@ struct check_server_files {
 void check_observe_server_files(
     const struct instance *instance, struct check_server_files *ret_files);
 
-/* database: the name of the resource. */
+/*
+ * Adds the findings about the server's files. database is the name of the
+ * resource.
+ */
 void decide_check_server_files(const struct check_server_files *files,
     const char *database, const char *owner, const char *datadir,
     struct findings *findings);
@@ -46,8 +51,10 @@ void decide_check_server_files(const struct check_server_files *files,
 #define THREAD_POOL_RISK                                                       \
 	"enable_thread_pool is off: whoever reaches the clients' port may become the superuser, because openGauss does not always ask for a password there"
 
-/* Enough for eight standbys that are built at the same time. gs_initdb may set
- * only 4. */
+/*
+ * A setting that suffices for rebuilding eight standbys at the same time.
+ * gs_initdb may set only 4.
+ */
 #define WAL_SENDERS_FOR_ALL "max_wal_senders=16"
 
 struct server_settings {
@@ -69,7 +76,10 @@ struct server_settings {
 bool server_settings_read(
     const struct instance *instance, struct server_settings *ret_settings);
 
-/* Adds the fault for has_wide_socket, and returns it. Pure. */
+/*
+ * Adds and returns the fault that other users can connect to the Unix socket
+ * (has_wide_socket). Pure.
+ */
 struct finding *decide_unix_socket(const char *subject, const char *owner,
     const char *datadir, struct findings *findings);
 

@@ -16,7 +16,7 @@
 
 #define VALUE_MAX 32
 
-/* The values for the whole cluster. */
+/* The cluster's default timeouts for operations and for fencing. */
 struct defaults {
 	char operation[VALUE_MAX], fencing[VALUE_MAX];
 };
@@ -45,7 +45,7 @@ parse_ms(const char *text, int64_t unit_ms)
 	return unit[0] == '\0' ? number * unit_ms : 0;
 }
 
-/* value is "" if the timeout is not set. */
+/* Appends a timeout to the list. value is "" if the timeout is not set. */
 static void
 add(struct timeouts *timeouts, enum timeout_kind kind, const char *resource,
     const char *name, const char *value)
@@ -93,8 +93,11 @@ add_operation(const xmlNode *op, const char *resource, const xmlNode *primitive,
 	add(timeouts, kind_of(primitive, name), resource, id, value);
 }
 
-/* Adds the timeouts of a fence_gaussha resource.  Pacemaker's are listed, and
- * so raised, before the agent's own, because they must stay the longer ones. */
+/*
+ * Adds the timeouts of a fence_gaussha resource. Pacemaker's timeouts must
+ * always be longer than the fence agent's own, so they are listed first and
+ * therefore raised first.
+ */
 static void
 add_fencing(const xmlNode *primitive, const char *resource,
     const struct defaults *defaults, struct timeouts *timeouts)
@@ -163,7 +166,10 @@ add_resources(const xmlNode *parent, const struct defaults *defaults,
 			add_resources(one, defaults, timeouts);
 }
 
-/* Pacemaker 3.0.2 renamed stonith-timeout, and accepts both names. */
+/*
+ * Reads the cluster's default timeouts. Pacemaker 3.0.2 renamed stonith-timeout
+ * to fencing-timeout, and accepts both names.
+ */
 static void
 read_defaults(const xmlNode *root, struct defaults *defaults)
 {
@@ -222,9 +228,11 @@ check_observe_timeouts(
 
 	ret_timeouts->n = 0;
 	ret_timeouts->elsewhere[0] = ret_timeouts->slow_gate[0] = '\0';
-	/* openGauss's timeouts are listed, and so changed, first, because their
-	 * change may be refused.  With mode=lite they are left to the
-	 * administrator. */
+	/*
+	 * List openGauss's timeouts first, so that they are changed first,
+	 * because that change may be refused. With mode=lite the administrator
+	 * must change them.
+	 */
 	for (unsigned i = 0; i < cib->ndatabases; i++)
 		if (!cib->databases[i].is_lite)
 			add_database(&cib->databases[i], ret_timeouts);
@@ -240,7 +248,10 @@ static const struct {
 } rules[] = {
 	[TIMEOUT_OPERATION] = { 20, 1, 10 },
 	[TIMEOUT_SLOW_OPERATION] = { 120, 1, 30 },
-	/* These four may wait for the end of another node's lease. */
+	/*
+	 * These four operations may wait until another node's lease has
+	 * expired.
+	 */
 	[TIMEOUT_ADDRESS_START] = { 20, 2, 10 },
 	[TIMEOUT_PROMOTION] = { 60, 2, 30 },
 	[TIMEOUT_PROOF] = { 50, 3, 10 },
@@ -272,8 +283,10 @@ decide_timeouts_defaults_suffice(unsigned tolerance_s)
 	return true;
 }
 
-/* A short timeout is not raised while the defaults suffice for the tolerance,
- * because the site has then chosen it on purpose. */
+/*
+ * A short timeout is not raised if the defaults suffice for the new tolerance,
+ * because the administrator must then have lowered it on purpose.
+ */
 unsigned
 decide_timeouts_goal_s(
     const struct timeout *timeout, unsigned old_s, unsigned new_s)
@@ -384,9 +397,11 @@ tolerated_stall_s(const struct check_corosync *corosync)
 	return (corosync->token_ms + corosync->consensus_ms) / 1000;
 }
 
-/* Reports a fence_gaussha with mode=gate and no pcmk_off_timeout.  It is
- * skipped for a higher tolerance, with which that device needs more than the
- * remedy's 5 s. */
+/*
+ * Reports a fence_gaussha with mode=gate and no pcmk_off_timeout. The check is
+ * skipped if the tolerance needs more than the default timeouts, because the
+ * device then needs longer than the 5 s that the remedy sets.
+ */
 static void
 check_gate(const struct check_facts *facts, struct findings *findings)
 {

@@ -17,12 +17,13 @@ struct findings;
 #define TIMEOUTS_MAX (CIB_THINGS_MAX * 16)
 
 enum timeout_kind {
-	TIMEOUT_OPERATION,      /* a monitor, or another quick one */
-	TIMEOUT_SLOW_OPERATION, /* starts, stops or demotes a database */
+	TIMEOUT_OPERATION,      /* a monitor, or another quick operation */
+	TIMEOUT_SLOW_OPERATION, /* the start, stop or demotion of a database */
 	TIMEOUT_ADDRESS_START,
 	TIMEOUT_PROMOTION,
-	TIMEOUT_PROOF,   /* of fence_gaussha itself */
-	TIMEOUT_FENCING, /* of Pacemaker, for fence_gaussha */
+	TIMEOUT_PROOF, /* fence_gaussha's own parameter "timeout" */
+	/* Pacemaker's timeout for running fence_gaussha. */
+	TIMEOUT_FENCING,
 	TIMEOUT_WAL_SENDER,
 	TIMEOUT_WAL_RECEIVER,
 };
@@ -31,23 +32,31 @@ struct timeout {
 	enum timeout_kind kind;
 	char resource[CIB_NAME_MAX];
 	char name[128]; /* an operation's id, a parameter or a setting */
-	int64_t ms;     /* 0 if it is disabled, or not understood */
+	int64_t ms;     /* 0 if the timeout is disabled or cannot be parsed */
 };
 
 struct timeouts {
 	unsigned n;
 	struct timeout list[TIMEOUTS_MAX];
-	/* A database whose settings this node does not have, or "". */
+	/*
+	 * The name of a database whose postgresql.conf is not on this node, or
+	 * "".
+	 */
 	char elsewhere[CIB_NAME_MAX];
-	/* A fence_gaussha with mode=gate and no pcmk_off_timeout, or "". */
+	/*
+	 * The name of a fence_gaussha resource with mode=gate and no
+	 * pcmk_off_timeout, or "".
+	 */
 	char slow_gate[CIB_NAME_MAX];
 };
 
-/* Returns the value that applies unless a site has set another. */
+/* Returns the default of this kind of timeout, in seconds. */
 unsigned decide_timeouts_default_s(enum timeout_kind kind);
 
-/* Returns the new value for a change of the tolerance, or 0 to keep it.  A
- * timeout is lowered only if it has the value that the old tolerance gave it.
+/*
+ * Returns the value that the timeout needs when the tolerance changes from
+ * old_s to new_s, or 0 to keep its value. A timeout is lowered only if it still
+ * has the value that was set for the old tolerance.
  */
 unsigned decide_timeouts_goal_s(
     const struct timeout *timeout, unsigned old_s, unsigned new_s);
@@ -56,7 +65,7 @@ unsigned decide_timeouts_goal_s(
 const struct timeout *decide_timeouts_find_short(
     const struct timeouts *timeouts, unsigned tolerance_s);
 
-/* Returns true if new resources need no change for this tolerance. */
+/* Returns true if all default timeouts are long enough for this tolerance. */
 bool decide_timeouts_defaults_suffice(unsigned tolerance_s);
 
 /* Reads the timeouts from Pacemaker's configuration and from this node's
@@ -70,8 +79,10 @@ bool check_observe_timeouts(
 bool check_parse_timeouts(
     const char *xml, size_t n, struct timeouts *timeouts, struct why *why);
 
-/* Reports the tolerance, timers that do not fit it, and stalls that came near
- * it. */
+/*
+ * Reports the tolerance for stalls, timers that are too short for it, and
+ * observed stalls that came close to it.
+ */
 void decide_check_tolerance(
     const struct check_facts *facts, struct findings *findings);
 

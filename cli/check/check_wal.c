@@ -27,8 +27,10 @@ find_gap(const struct instance *instance, const void *directory,
 	wal_archived_done(&archive);
 }
 
-/* Looks for missing WAL files in the archive.  A child process lists it,
- * because a network disk may hang. */
+/*
+ * Looks for missing WAL files in the archive. A child process lists the
+ * archive, because a network disk may hang.
+ */
 static void
 observe_archive(const struct instance *instance, const char *command,
     const char *destination, struct archived_gap *ret_gap)
@@ -99,8 +101,10 @@ check_observe_wal(
 	if (!conf_file_read(
 		instance, "postgresql.conf", settings, COUNT(settings), &why))
 		return;
-	/* openGauss copies archive_mode to the other nodes, but not the
-	 * command. */
+	/*
+	 * openGauss copies archive_mode to the other nodes, but not
+	 * archive_command.
+	 */
 	database->archives_nowhere = conf_value_is_on(settings[MODE].value) &&
 				     settings[COMMAND].value[0] == '\0' &&
 				     settings[DEST].value[0] == '\0';
@@ -117,7 +121,9 @@ check_observe_wal(
 	    strtol(settings[TARGET].value, NULL, 10) > 0;
 }
 
-/* A replay that takes at least this long is the longest step of a failover. */
+/*
+ * From this duration on, the replay of WAL is the longest step of a failover.
+ */
 #define LONG_REPLAY_MS 10000
 
 static void

@@ -13,8 +13,10 @@
 #include "fencing/watchdog_survey.h"
 #include "lib/run.h"
 
-/* Returns modprobe's output, or NULL if it fails. With each of the options that
- * are used here it loads nothing. */
+/*
+ * Returns modprobe's output, or NULL if it fails. None of the options that this
+ * file passes makes modprobe load the module.
+ */
 static const char *
 run_modprobe(const char *option, const char *module)
 {
@@ -71,8 +73,11 @@ is_listed(const char *module)
 	return lists;
 }
 
-/* --show-depends prints "insmod FILE OPTIONS", "builtin softdog", or "install
- * COMMAND" if the configuration replaces the loading by a command. */
+/*
+ * Finds out whether and how softdog can be loaded. modprobe --show-depends
+ * prints "insmod FILE OPTIONS", "builtin softdog", or "install COMMAND" if the
+ * configuration runs a command instead of loading the module.
+ */
 static void
 observe_modules(struct host_watchdog *host)
 {
@@ -87,7 +92,7 @@ observe_modules(struct host_watchdog *host)
 	if (steps != NULL) {
 		host->can_load = strstr(steps, "softdog") != NULL;
 		host->loads_disarmed = watchdog_survey_disarms_softdog(steps);
-		/* With -b, it leaves out a blacklisted module. */
+		/* With -b, modprobe omits a blacklisted module. */
 		steps = run_modprobe("-bD", "softdog");
 		host->is_blacklisted =
 		    steps != NULL && strstr(steps, "softdog") == NULL;
@@ -342,8 +347,11 @@ check_device(const struct cib_database *of, const struct host_watchdog *host,
 		    reset_s);
 }
 
-/* Reports a watchdog that could reset the node during a tolerated stall.  Some
- * devices count in steps of 2 s, which removes the margin of one second. */
+/*
+ * Reports a watchdog that could reset the node during a tolerated stall. Some
+ * devices round their timeout to steps of 2 s, which can remove the margin of
+ * one second between the tolerance and the reset.
+ */
 static void
 check_reserve(const struct cib_database *of, const struct host_watchdog *host,
     const struct watchdog_traits *device, unsigned tolerance_s,
@@ -362,8 +370,10 @@ check_reserve(const struct cib_database *of, const struct host_watchdog *host,
 						  : tolerance_s - 1);
 }
 
-/* Reports a running keeper that uses an unfit watchdog, as one of an earlier
- * release may.  Returns true if there is one. */
+/*
+ * Reports that the running keeper uses an unfit watchdog, which a keeper of an
+ * older GaussHA version may do. Returns true if it has added a finding.
+ */
 static bool
 check_in_use(const struct cib_database *of, const struct host_watchdog *host,
     struct findings *findings)

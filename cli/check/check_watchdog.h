@@ -18,23 +18,27 @@
 struct check_facts;
 struct findings;
 
-/* The name under which modules-load.d loads a blacklisted softdog. */
+/*
+ * An alias of softdog, by which modules-load.d can load the module even if it
+ * is blacklisted.
+ */
 #define HOST_WATCHDOG_ALIAS "gaussha-softdog"
 
 struct host_watchdog {
 	struct watchdog_survey survey; /* all devices */
 	unsigned goal_s, limit_s;      /* see decide_watchdog_trust_order() */
 	bool knows_modules;            /* the following members are valid */
-	bool can_load;       /* modprobe finds softdog, and loads it */
-	bool loads_disarmed; /* with soft_noboot or the like */
-	bool is_blacklisted; /* modules-load.d would skip it */
-	bool lists_softdog;  /* modules-load.d loads it at boot */
+	bool can_load;                 /* modprobe is able to load softdog */
+	/* softdog would be loaded with soft_noboot or a similar option. */
+	bool loads_disarmed;
+	bool is_blacklisted; /* modules-load.d would skip softdog */
+	bool lists_softdog;  /* modules-load.d loads softdog at boot */
 	bool lists_ipmi;     /* modules-load.d loads ipmi_watchdog */
 };
 
 enum host_watchdog_kind {
 	HOST_WATCHDOG_NONE,
-	HOST_WATCHDOG_TO_LOAD, /* none, until softdog is loaded */
+	HOST_WATCHDOG_TO_LOAD, /* no watchdog until softdog is loaded */
 	HOST_WATCHDOG_SOFTDOG,
 	HOST_WATCHDOG_HARDWARE,
 };
@@ -42,10 +46,12 @@ enum host_watchdog_kind {
 struct host_watchdog_verdict {
 	enum host_watchdog_kind kind;
 	struct watchdog_traits
-	    device;            /* the keeper's choice, if there is one */
+	    device; /* the device that the keeper would choose, if any */
 	struct why rejections; /* why the other devices are unfit */
-	struct why after_boot; /* why there will be none after a boot, or "" */
-	const char *remedy;    /* provides softdog, now and after a boot */
+	/* Why the host will have no watchdog after a reboot, or "". */
+	struct why after_boot;
+	/* The command that provides softdog, now and after a reboot. */
+	const char *remedy;
 };
 
 void decide_host_watchdog(const struct host_watchdog *host,
@@ -53,22 +59,26 @@ void decide_host_watchdog(const struct host_watchdog *host,
 
 /* The watchdog of a database resource. */
 struct check_watchdog {
-	struct watchdog_survey
-	    named; /* if watchdog_device is not the default */
+	/*
+	 * The device of watchdog_device, unless that parameter has its default.
+	 */
+	struct watchdog_survey named;
 	/* Why the local keeper rejects the device, or "". */
 	struct why rejection;
 };
 
-/* Observes the watchdogs of a server that is being set up.  They are judged by
- * the timeouts of a cluster that gaussha create makes.  If no device meets
- * those, the existing cluster's timeouts are used. */
+/*
+ * Observes the watchdogs of a host that is being set up. The devices are judged
+ * by the timeouts that gaussha create would set. If no device can meet those,
+ * the existing cluster's timeouts are used.
+ */
 void watchdog_observe_host(struct host_watchdog *ret_host);
 
 /* Calls watchdog_observe_host() and decide_host_watchdog().  Returns true if
  * lease=watchdog will work here. */
 bool watchdog_is_available(struct host_watchdog_verdict *ret_verdict);
 
-/* Sets the limits that the devices must meet with this tolerance. */
+/* Sets the timeouts that a watchdog device must support for this tolerance. */
 void watchdog_assume_tolerance(
     struct host_watchdog *host, unsigned tolerance_s);
 

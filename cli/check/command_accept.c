@@ -19,9 +19,11 @@ struct accept {
 	struct acceptances present;
 };
 
-/* Returns true for "gaussha accept command_interrupted".  That removes the
- * present marks instead of storing an acceptance, so that the next interrupted
- * command is shown again. */
+/*
+ * Returns true for "gaussha accept command_interrupted". That command deletes
+ * the stored marks of interrupted commands instead of silencing the finding, so
+ * that the next interrupted command is still reported.
+ */
 static bool
 forgets_commands(const struct arguments *arguments)
 {

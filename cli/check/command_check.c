@@ -39,8 +39,10 @@ decide_check(const struct check_facts *facts, struct findings *ret_findings)
 		    ret_findings);
 }
 
-/* Starts the check on the other nodes.  It connects to Corosync only if that
- * has just answered, because connecting to a hung Corosync would block. */
+/*
+ * Starts the check on the other nodes. Connects to Corosync only if Corosync
+ * has just answered a query, because connecting to a hung Corosync would block.
+ */
 static void
 start_other_nodes(const struct check_corosync *corosync, bool is_local,
     struct remote_nodes *nodes)
@@ -112,8 +114,10 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
 	findings_print_passed(display, findings);
 }
 
-/* Waits for another node's result.  A node of an older release is queried again
- * with REMOTE_COMMAND_CHECK, and replies in English. */
+/*
+ * Waits for another node's result. A node with an older GaussHA version is
+ * queried again with REMOTE_COMMAND_CHECK, and replies in English.
+ */
 static void
 finish_other_node(struct remote_node *node)
 {
@@ -149,7 +153,10 @@ check_nodes(bool is_local, struct findings_display *display,
 		check_result_add(ret_result, &nodes.others[i]);
 	}
 	check_result_finish(ret_result);
-	/* If the acceptances cannot be read, all findings are shown. */
+	/*
+	 * If the list of accepted findings cannot be read, all findings are
+	 * shown.
+	 */
 	if (facts.cluster.is_there && acceptances_query(&accepted, &why))
 		acceptances_apply(&accepted, &ret_result->findings);
 }

@@ -96,9 +96,11 @@ findings_print_passed(
 	fflush(display->out);
 }
 
-/* Prints a finding and the nodes that reported it.  Without a terminal the
- * nodes are omitted if all have reported it, so that scripts get the same lines
- * as with --local. */
+/*
+ * Prints a finding and the nodes that reported it. Unless the output is a
+ * terminal, the nodes are omitted if all of them have reported the finding, so
+ * that scripts get the same lines as with --local.
+ */
 static void
 print_with_nodes(const struct findings_display *display,
     const struct check_result *result, unsigned i)
@@ -132,7 +134,10 @@ print_by_severity(
 	}
 }
 
-/* One line names the ids that were silenced. */
+/*
+ * Prints one line with the ids of the findings that gaussha accept has
+ * silenced.
+ */
 static void
 print_accepted(
     const struct findings_display *display, const struct findings *findings)

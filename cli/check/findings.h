@@ -12,8 +12,11 @@
 
 struct check_result;
 
-/* Sets the remedy to gs_guc, run as the owner, unless that does not fit.
- * operation is "set" or "reload"; comment is a few words, or "". */
+/*
+ * Sets the finding's remedy to a gs_guc command that runs as the owner, unless
+ * that command is too long. operation is "set" or "reload"; comment is a few
+ * words, or "".
+ */
 void findings_set_guc_remedy(struct finding *finding, const char *owner,
     const char *datadir, const char *operation, const char *setting,
     const char *comment);
@@ -21,11 +24,11 @@ void findings_set_guc_remedy(struct finding *finding, const char *owner,
 /* Prints findings for people: a line each, and the remedy below it. */
 void findings_print(const struct findings *findings, FILE *out);
 
-/* The output of gaussha check. */
+/* Where and how gaussha check prints its findings. */
 struct findings_display {
 	FILE *out;
 	bool is_terminal, has_color;
-	struct findings shown; /* by findings_print_passed() */
+	struct findings shown; /* what findings_print_passed() has printed */
 };
 
 /* On a terminal, prints the findings that are ok and have not been shown. */

@@ -9,7 +9,9 @@
 #include "lib/shell_words.h"
 #include "lib/text.h"
 
-/* gaussdb loads hundreds of megabytes of libraries, perhaps from a cold disk.
+/*
+ * Timeout for a trial start. gaussdb loads hundreds of megabytes of libraries,
+ * which may not be cached yet.
  */
 #define START_MS 120000
 
@@ -28,7 +30,10 @@
 
 #define STATUS_ABSENT 125
 
-/* Copies the name at the beginning of text, if end follows it. */
+/*
+ * Copies the library name at the beginning of text. Returns false unless the
+ * string "end" follows the name.
+ */
 static bool
 parse_library(
     const char *text, const char *end, char ret_name[TRIAL_LIBRARY_MAX])
@@ -71,8 +76,10 @@ fitness_parse_libraries(const char *output, struct trial_start *trial)
 			    at + strlen(VERSION), UNFOUND, trial->version);
 }
 
-/* "gaussdb (openGauss-lite 5.0.3 build ...", but not "gs_ctl
- * (openGauss) 9.2.4". */
+/*
+ * Parses "gaussdb (openGauss-lite 5.0.3 build ...". Ignores "gs_ctl (openGauss)
+ * 9.2.4", which is a version of PostgreSQL.
+ */
 unsigned
 fitness_parse_release(const char *output)
 {

@@ -16,18 +16,29 @@
 #define TRIAL_LIBRARIES_MAX 6
 #define TRIAL_LIBRARY_MAX   40
 
-/* The arguments that print a release with "%u.%u.%u". */
+/*
+ * The printf() arguments for printing an openGauss version, such as 5000003,
+ * with "%u.%u.%u".
+ */
 #define TRIAL_RELEASE_PARTS(release)                                           \
 	(release) / 1000000, (release) / 1000 % 1000, (release) % 1000
 
 /* The result of a trial start.  If all programs start, only release is set. */
 struct trial_start {
-	const char *program; /* the first that does not start, or NULL */
-	char gausshome[256]; /* its installation; "" for the login shell's */
+	/* The first program that does not start, or NULL. */
+	const char *program;
+	/*
+	 * That program's installation; "" if it came from the login shell's
+	 * PATH.
+	 */
+	char gausshome[256];
 	bool is_absent;
 	unsigned nmissing;
 	char missing[TRIAL_LIBRARIES_MAX][TRIAL_LIBRARY_MAX];
-	/* A version that a library is too old for, as "GLIBC_2.34", or "". */
+	/*
+	 * A symbol version that an installed library lacks, such as
+	 * "GLIBC_2.34", or "".
+	 */
 	char version[TRIAL_LIBRARY_MAX];
 	struct why why;
 	unsigned release; /* 5000003 for openGauss 5.0.3; 0 if unknown */
@@ -42,17 +53,29 @@ struct trial_start {
 bool fitness_try_start(
     const char *owner, const char *gausshome, struct trial_start *ret_trial);
 
-/* Adds the libraries that the loader and ldd report in this output.  Pure. */
+/*
+ * Adds to *trial the libraries that the dynamic loader or ldd reports as
+ * missing in this output. Pure.
+ */
 void fitness_parse_libraries(const char *output, struct trial_start *trial);
 
-/* Returns the release in the output of --version, or 0.  Pure. */
+/*
+ * Returns the openGauss version in the output of --version, such as 5000003 for
+ * 5.0.3, or 0. Pure.
+ */
 unsigned fitness_parse_release(const char *output);
 
-/* The names of the server's archive differ between openGauss's releases. */
+/*
+ * The remedy if openGauss must be installed. It gives two examples, because the
+ * name of the archive differs between openGauss's releases.
+ */
 #define FITNESS_ARCHIVE_REMEDY                                                 \
 	"gaussha prepare --archive FILE   # on every node; FILE is like openGauss-Server-6.0.2-*.tar.bz2 or openGauss-5.0.3-*-64bit.tar.bz2, see doc/install.md"
 
-/* For host_observe_versions(): pcs needs long to start on a slow host. */
+/*
+ * The timeout for host_observe_versions(). pcs takes long to start on a slow
+ * host.
+ */
 #define FITNESS_VERSIONS_MS 120000
 
 /* Adds a fault for a pcs or a Pacemaker that is too old, and a warning if a

@@ -31,7 +31,7 @@ value_of(const char *line, const char *name)
 	return *line == '=' ? line + 1 + strspn(line + 1, BLANKS) : NULL;
 }
 
-/* Ignores invalid values, as systemd does. */
+/* Parses a Boolean into *removes. Ignores an invalid value, as systemd does. */
 static void
 parse_boolean(const char *value, enum known *removes)
 {
@@ -78,8 +78,11 @@ read_file(const char *directory, const char *name, enum known *removes)
 		logind_parse(text, removes);
 }
 
-/* systemd reads the first logind.conf that exists.  Before version 256 it reads
- * only the one in /etc, but then no other directory has one. */
+/*
+ * Reads the first logind.conf that exists, as systemd does. systemd before 256
+ * reads only the file in /etc, but with those versions no other directory has
+ * one.
+ */
 static void
 read_first(const char *const directories[], size_t n, enum known *removes)
 {
@@ -108,9 +111,12 @@ by_name(const void *a, const void *b)
 	return strcmp(name_of(*(char *const *)a), name_of(*(char *const *)b));
 }
 
-/* If drop-ins in several directories have the same name, only the one in the
- * first directory counts.  They are read in the order of their names,
- * regardless of the directory. */
+/*
+ * Returns RemoveIPC from logind.conf and its drop-ins. If drop-ins in several
+ * directories have the same name, only the one in the first directory counts.
+ * The drop-ins are read in the order of their names, regardless of the
+ * directory.
+ */
 static enum known
 read_files(void)
 {

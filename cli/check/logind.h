@@ -17,11 +17,17 @@ void logind_parse(const char *text, enum known *removes);
 /* Parses the output of busctl get-property: "b true". */
 enum known logind_property(const char *output);
 
-/* in_force: the value that logind reports; configured: that of its files.
- * Without logind, nothing removes semaphores. */
+/*
+ * Returns whether logind removes semaphores at logout. in_force is the
+ * RemoveIPC that logind reports, and configured is the value in its files. If
+ * logind does not run, nothing removes semaphores.
+ */
 enum known logind_decide(enum known in_force, bool runs, enum known configured);
 
-/* Returns KNOWN_NOT if logind runs, and neither it nor a file has the value. */
+/*
+ * Returns whether logind removes semaphores at logout: KNOWN_NOT if logind
+ * runs, but RemoveIPC can be read neither from logind nor from its files.
+ */
 enum known logind_removes_ipc(void);
 
 /* Reports that systemd could remove the semaphores of a running database.

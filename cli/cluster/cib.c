@@ -16,7 +16,10 @@
 #include "lib/socket_holder.h"
 #include "lib/why.h"
 
-/* Applies a time zone: "Z", "+08:00", or "" for local time. */
+/*
+ * Converts *tm to seconds since 1970 in this time zone: "Z", "+08:00", or ""
+ * for local time.
+ */
 static int64_t
 add_zone(struct tm *tm, const char *zone)
 {
@@ -51,7 +54,10 @@ read_time(const char *text)
 	return rest == NULL ? 0 : add_zone(&tm, rest);
 }
 
-/* A constraint with a lifetime has its node and expiry in a rule. */
+/*
+ * Reads the node and the expiry from a constraint's rule, where Pacemaker
+ * stores them if the constraint has a lifetime.
+ */
 static void
 read_rule(const xmlNode *rule, struct cib_leftover *leftover)
 {
@@ -70,7 +76,10 @@ read_rule(const xmlNode *rule, struct cib_leftover *leftover)
 	leftover->end_s = read_time(leftover->end);
 }
 
-/* Returns false if this rsc_location was written by an administrator. */
+/*
+ * Parses an rsc_location that "move" or "ban" has left. Returns false for one
+ * that an administrator has written.
+ */
 static bool
 read_leftover(const xmlNode *location, struct cib_leftover *ret_leftover)
 {
@@ -341,7 +350,10 @@ add_primitive(const xmlNode *primitive, struct parents parents, struct cib *cib)
 		add_vip(primitive, parents, cib);
 }
 
-/* A clone can contain a group, and both contain primitives. */
+/*
+ * Adds the resources below this element. It recurses, because a clone can
+ * contain a group, and both contain primitives.
+ */
 static void
 add_resources(const xmlNode *of, struct parents parents, struct cib *cib)
 {

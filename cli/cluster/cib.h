@@ -19,8 +19,12 @@
 
 struct instance;
 
-/* Without this delay, Pacemaker may sleep for a second after a node is lost,
- * because its own updates of the CIB are not done. pcs refuses milliseconds. */
+/*
+ * The command that sets Pacemaker's transition-delay. Without that delay,
+ * Pacemaker may sleep for a second after a node is lost, because its own
+ * updates of the CIB have not finished. crm_attribute is used because pcs
+ * refuses milliseconds.
+ */
 #define CIB_SET_TRANSITION_DELAY                                               \
 	"crm_attribute --name transition-delay --update 50ms"
 
@@ -39,7 +43,8 @@ struct cib_database {
 	char name[CIB_NAME_MAX];
 	char clone[CIB_NAME_MAX]; /* "" if not cloned */
 	bool is_promotable;
-	bool is_disabled;  /* it or its clone has target-role=Stopped */
+	/* The resource or its clone has target-role=Stopped. */
+	bool is_disabled;
 	char clone_max[8]; /* "" if not set */
 	bool monitors_promoted, monitors_unpromoted;
 	bool demotes_on_failure; /* op promote has on-fail=demote */
@@ -56,21 +61,27 @@ struct cib_database {
 	char regions[512]; /* "" if not set */
 	bool allows_loss;  /* max_lag_bytes is set and not 0 */
 	char watchdog_device[CIB_PATH_MAX];
-	/* Node names, as given in the parameters of these names. */
+	/*
+	 * Lists of node names, from the resource parameters of the same names.
+	 */
 	char never_sync[256], never_promoted[256], promoted_last[256];
 	char cascades[256];
 	struct upgrade_state upgrade;
 	struct cib_count sync_standbys, sync_acks, sync_least;
 	bool has_sync_zones;
 	bool never_rebuilds; /* rebuild=never */
-	/* The results of params_find_invalid(). */
+	/*
+	 * From params_find_invalid(): a bit for each invalid parameter, and the
+	 * error message.
+	 */
 	uint64_t invalid;
 	struct why error;
 };
 
 struct cib_vip {
 	char name[CIB_NAME_MAX];
-	char whole[CIB_NAME_MAX]; /* its group, or the resource itself */
+	/* Name of its group, or its own name if it has none. */
+	char whole[CIB_NAME_MAX];
 	char ip[CIB_NAME_MAX];
 	bool is_disabled;
 };
@@ -90,13 +101,15 @@ struct cib_leftover {
 	char id[CIB_NAME_MAX], what[CIB_NAME_MAX];
 	char node[CIB_NAME_MAX]; /* "" for a rule without a node */
 	char end[40];            /* expiry as written, or "" */
-	int64_t end_s;           /* the same in seconds since 1970, or 0 */
+	int64_t end_s;           /* the expiry in seconds since 1970, or 0 */
 };
 
 struct cib {
 	char stonith_enabled[16];
-	/* stonith_enabled was set as fencing-enabled, its name since Pacemaker
-	 * 3.0.2 */
+	/*
+	 * The property was set as fencing-enabled, which is the name of
+	 * stonith-enabled since Pacemaker 3.0.2.
+	 */
 	bool has_new_name;
 	char maintenance_mode[16], no_quorum_policy[16];
 	char load_threshold[16], transition_delay[16];
@@ -110,9 +123,9 @@ struct cib {
 };
 
 /*
- * Adds one section (crm_config, resources or constraints), or those of a whole
- * CIB.  Entries that do not fit are skipped and set is_too_large.  Returns
- * false and sets *why if the text is not XML.
+ * Parses one section of the CIB (crm_config, resources or constraints), or a
+ * whole CIB, and adds the entries to *cib. Entries that do not fit are skipped
+ * and set is_too_large. Returns false and sets *why if the text is not XML.
  */
 bool cib_add(const char *xml, size_t n, struct cib *cib, struct why *why);
 
@@ -126,7 +139,10 @@ bool cib_has_open_upgrade(
 bool cib_has_valid(
     const struct cib_database *resource, uint64_t params, struct why *why);
 
-/* Returns true for sync_acks=0, with which only sync_least=0 is valid. */
+/*
+ * Returns true if the resource has sync_acks=0, so that commits wait for no
+ * standby. Then only sync_least=0 is valid.
+ */
 bool cib_is_asynchronous(const struct cib_database *resource);
 
 /* Returns NULL and sets *why if there is no resource of this name. */
@@ -146,7 +162,10 @@ struct cib_answer {
 	bool is_late; /* timed out */
 };
 
-/* Returns false and sets *why if cibadmin fails or times out. */
+/*
+ * Reads one section of the CIB. Returns false and sets *why if cibadmin fails
+ * or times out.
+ */
 bool cib_query(const char *section, struct moment deadline,
     struct cib_answer *ret_answer, struct why *why);
 

@@ -33,13 +33,15 @@ struct settings {
 };
 
 /*
- * Parses lines such as "totem.token (u32) = 1000".  Skips other lines, and what
- * does not fit.
+ * Parses lines of corosync-cmapctl, such as "totem.token (u32) = 1000". Skips
+ * other lines, and settings that do not fit into *ret_settings.
  */
 void settings_of_cmap(const char *text, struct settings *ret_settings);
 
-/* Parses corosync.conf with corosync_conf_parse(), and skips what does not fit.
- * Returns false for a syntax error. */
+/*
+ * Parses corosync.conf with corosync_conf_parse(), and skips settings that do
+ * not fit into *ret_settings. Returns false for a syntax error.
+ */
 bool settings_of_file(const char *text, struct settings *ret_settings);
 
 /* Reads and parses /etc/corosync/corosync.conf.  Returns false if it is
@@ -66,7 +68,7 @@ unsigned settings_nodes(const struct settings *settings);
  * its first address. */
 bool settings_lists(const struct settings *settings, const char *node);
 
-/* Returns the number of links, which is that of the first node's addresses. */
+/* Returns the number of links, by counting the first node's addresses. */
 unsigned settings_links(const struct settings *settings);
 
 /* Returns how many names start with this prefix. */
@@ -79,12 +81,17 @@ _Static_assert(TOLERANCE_MIN_S == 2 && TOLERANCE_MAX_S == 120,
 /* Parses a tolerance as a user types it: "30" or "30s". */
 bool settings_parse_tolerance(const char *text, unsigned *ret_seconds);
 
-/* Returns the timers in effect.  For a file, computes them as corosync would.
+/*
+ * These return Corosync's token and consensus timeouts. For settings from a
+ * file, they compute the values as Corosync would.
  */
 long settings_token_ms(const struct settings *settings);
 long settings_consensus_ms(const struct settings *settings);
 
-/* Returns the tolerance as the keepers see it, or 0 if there is none. */
+/*
+ * Returns the tolerance for stalls that the keepers derive from these settings,
+ * or 0 if there is none.
+ */
 unsigned settings_tolerance_s(const struct settings *settings);
 
 /* Like settings_tolerance_s(), but returns 0 unless the other timers of totem,
@@ -104,9 +111,11 @@ bool corosync_file_lock(struct why *why);
 
 bool corosync_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why);
 
-/* Writes a new file, has corosync test it, and renames it to corosync.conf.  If
- * this fails, or the power does, the old file remains.  A copy of the previous
- * version is kept. */
+/*
+ * Writes a new file, has corosync test it, and renames it to corosync.conf.
+ * After an error or a power cut the old file remains. A copy of the previous
+ * version is kept.
+ */
 bool corosync_file_replace(const char *text, struct why *why);
 
 /* Finds the reason in corosync's output when it refuses its configuration.

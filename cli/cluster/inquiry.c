@@ -90,10 +90,11 @@ explain_denial(struct why *why)
 		    user.name, user.name);
 }
 
-/* Users other than root first try the keeper's read-only sockets.  If that
- * fails they send a request, which members of haclient may do.  Keepers before
- * 0.5.0 have no such socket for the status, and those before 0.6.0 none for the
- * history. */
+/*
+ * Users other than root first try the keeper's read-only sockets. If that fails
+ * they send a request, which members of the group haclient may do. The socket
+ * for the status exists since 0.5.0, and the one for the history since 0.6.0.
+ */
 bool
 inquiry_text(enum request_kind kind, const char *database,
     const char **ret_text, struct why *why)
@@ -136,8 +137,10 @@ inquiry_history(
 	       keeper_history_parse(reply, ret_history, why);
 }
 
-/* With sudo, SUDO_USER names the original user.  The name is informational and
- * grants nothing. */
+/*
+ * Returns the name of the user who typed the command; with sudo that is
+ * SUDO_USER. The name is only displayed, and grants no rights.
+ */
 static const char *
 name_of_caller(void)
 {

@@ -16,11 +16,17 @@
 
 struct why;
 
-/* Returns true if the keeper agreed.  *why is then its remark, or "". */
+/*
+ * Sends the request, and returns true if the keeper has accepted it. *why is
+ * then the keeper's remark, or "".
+ */
 bool inquiry_send(const struct request *request, struct why *why);
 
-/* kind: REQUEST_STATUS or REQUEST_HISTORY. database: "" for all databases.
- * *ret_text is the keeper's JSON, valid until the next request. */
+/*
+ * Fetches the keeper's status or history. kind is REQUEST_STATUS or
+ * REQUEST_HISTORY, and database is "" for all databases. *ret_text is the
+ * keeper's JSON, valid until the next request.
+ */
 bool inquiry_text(enum request_kind kind, const char *database,
     const char **ret_text, struct why *why);
 

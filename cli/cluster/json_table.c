@@ -45,9 +45,10 @@ parse_with(
 }
 
 /*
- * Only the strict mode rejects comments and text after the value.  But in
- * json-c 0.18 it also rejects every byte above 0x7f, so it checks a copy in
- * which those bytes are replaced.
+ * Parses the text in json-c's strict mode, because only that mode rejects
+ * comments and text after the value. In json-c 0.18 it also rejects every byte
+ * above 0x7f, so the strict check runs on a copy in which those bytes are
+ * replaced.
  */
 static struct json_object *
 parse_strictly(
@@ -86,7 +87,10 @@ json_table_parse_tree(const char *text, struct why *why)
 static bool fill_structure(struct json_storage *storage,
     const struct json_table *table, struct json_object *value, void *structure);
 
-/* link: where the pointer to the first element goes. */
+/*
+ * Converts a JSON array to a linked list, and stores the pointer to its first
+ * element at link.
+ */
 static bool
 fill_list(struct json_storage *storage, const struct json_table *table,
     struct json_object *list, void *link)

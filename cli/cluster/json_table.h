@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * json_table.h - parses JSON into structures, by tables with one row for each
- * member.  The key is the member's name.  The parser is json-c.
+ * member. The key is the member's name. The parser is json-c.
  *
  * A member is false, 0 or "" if its key is missing or has another type, because
- * other releases may send more or fewer keys.
+ * other GaussHA versions may send more or fewer keys.
  */
 #ifndef CLI_CLUSTER_JSON_TABLE_H
 #define CLI_CLUSTER_JSON_TABLE_H
@@ -32,18 +32,24 @@ struct json_row {
 	const char *key; /* NULL for an element of a list of plain values */
 	enum json_row_kind kind;
 	size_t offset;
-	const struct json_table *table; /* of the object, or of each element */
+	/* Describes the object, or each element of the list. */
+	const struct json_table *table;
 };
 
-/* A structure that is an element of a list begins with a pointer to the next
- * element. */
+/*
+ * Describes how a structure maps to JSON. A structure that is an element of a
+ * list must begin with a pointer to the next element.
+ */
 struct json_table {
 	size_t size; /* of the structure */
 	const struct json_row *rows;
 	size_t nrows;
 };
 
-/* A member of any other type does not compile. */
+/*
+ * JSON_KIND_OF() derives a row's kind from the type of the member. A type other
+ * than these three causes a compile error.
+ */
 /* clang-format off */
 #define JSON_KIND_OF(tag, member)                                              \
 	_Generic(((struct tag *)0)->member,                                    \
@@ -72,17 +78,22 @@ struct json_table {
 	{ sizeof(struct tag), (rows), sizeof(rows) / sizeof((rows)[0]) }
 /* clang-format on */
 
-/* Fills in the members that have a row, and clears the others.  Returns the
- * memory of all texts and lists, or NULL and sets *why. */
+/*
+ * Parses the text into *ret_structure: fills in the members that have a row in
+ * the table, and clears the others. Returns the storage that owns all strings
+ * and lists, or NULL and sets *why.
+ */
 struct json_storage *json_table_parse(const char *text,
     const struct json_table *table, void *ret_structure, struct why *why);
 
 /* Accepts NULL. */
 void json_table_free(struct json_storage *storage);
 
-/* For keys that no table can list: returns json-c's tree, which the caller
- * frees with json_object_put().  Returns NULL and sets *why if the text is not
- * one complete value, is nested too deeply, or is null. */
+/*
+ * Parses JSON whose keys are not known in advance. Returns json-c's tree, which
+ * the caller frees with json_object_put(). Returns NULL and sets *why if the
+ * text is not one complete value, is nested too deeply, or is null.
+ */
 struct json_object *json_table_parse_tree(const char *text, struct why *why);
 
 #endif

@@ -8,7 +8,10 @@
 #include "keeper/api/findings.h"
 #include "lib/text.h"
 
-/* Before 0.8.0 a warning has no id and no node. */
+/*
+ * Converts the keeper's warnings to findings. Keepers before 0.8.0 send a
+ * warning without an id and without a node.
+ */
 static void
 add_warnings(const struct status_warning *warning, struct findings *findings)
 {

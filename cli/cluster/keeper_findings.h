@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * keeper_findings.h - reads the findings in a keeper's status.  Pure.
+ * keeper_findings.h - reads the findings in a keeper's status. Pure.
  *
- * The list is missing before release 0.7.0, and when it does not fit into the
- * keeper's reply.  The other keys are then converted here, so that no other
- * code has to read a sentence.  A new kind of finding needs no change here.
+ * The status has no list of findings if the keeper is older than 0.7.0, or if
+ * the list does not fit into its reply. This file then derives the findings
+ * from other keys of the status, so that no other code has to interpret the
+ * keeper's sentences. A new kind of finding needs no change here.
  */
 #ifndef CLI_CLUSTER_KEEPER_FINDINGS_H
 #define CLI_CLUSTER_KEEPER_FINDINGS_H

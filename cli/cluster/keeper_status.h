@@ -46,15 +46,18 @@ struct status_warning {
 	bool fault;
 };
 
-/* A standby as its upstream sees it. */
+/* A standby, as reported by the server from which it streams. */
 struct status_standby {
 	const struct status_standby *next;
 	const char *name; /* its application_name */
 	const char *state, *sync;
-	const char *replayed; /* a position in the WAL */
+	const char *replayed; /* the WAL position up to which it has replayed */
 };
 
-/* Why a node could not serve. */
+/*
+ * A reason why the node could not serve as the primary, or would not start
+ * again.
+ */
 struct status_defect {
 	const char *kind, *cause, *sentence, *remedy;
 	bool prevents_start;
@@ -69,22 +72,26 @@ struct status_node {
 	const char *presence;
 	const char *version; /* of GaussHA */
 	const char *zone;
-	const char *gateway; /* "1 of 2" gateways reply; "" if none is pinged */
-	const char *guard;   /* the watchdog's state */
+	/* How many gateways reply, as "1 of 2"; "" if none is pinged. */
+	const char *gateway;
+	const char *guard; /* the watchdog's state */
 	bool leased;
 	const char *local_access, *local_access_trouble;
 
-	/* The server. */
+	/* The state of the node's openGauss server. */
 	bool has_database, running, answered;
 	int64_t began_us;
 	int64_t port;
 	const char *role, *db_state, *detail;
-	const char *data; /* the incarnation */
+	const char *data; /* id of the data, which each rebuild changes */
 	int64_t term;
 	const char *lsn;
 	bool inconsistent, could_serve;
 	struct status_defect defect;
-	/* Changes of gaussha set that the running server lacks, or "". */
+	/*
+	 * The settings changed by gaussha set whose former values the server
+	 * needed in order to start, or "".
+	 */
 	const char *started_without;
 
 	/* Replication. */
@@ -93,7 +100,7 @@ struct status_node {
 	const char *peers; /* the addresses in its replconninfo */
 	const struct status_standby *standbys;
 	bool receiving, cascaded, replayed_all;
-	bool refusing; /* it has detached from the old primary */
+	bool refusing; /* it accepts no more WAL from the old primary */
 	bool building, wants_build;
 	int64_t percent;           /* of a rebuild; -1 if unknown */
 	const char *rebuild_error; /* of the last rebuild, or "" */
@@ -101,17 +108,18 @@ struct status_node {
 	int64_t wal_kept_mb;
 
 	/* Promotions and restarts. */
-	const char *objection; /* why it could not be promoted, or "" */
+	const char *objection; /* why the node could not be promoted, or "" */
 	const char *unlike_primary;
 	bool has_grant, never_promoted, promoted_last;
 	bool can_drain;
 	int64_t draining; /* transactions that a switchover waits for */
 	const char *task;
 
-	/* Facts that the keeper surveys only every few seconds. */
+	/* Facts that the keeper reads only every few seconds, in a "survey". */
 	int64_t survey; /* the serial number of the last survey */
 	int64_t configuration_hash;
-	const char *waits_for_restart; /* names of settings */
+	/* Names of changed settings that need a restart. */
+	const char *waits_for_restart;
 	bool lowers_locks, read_only, replay_paused;
 	int64_t replay_age_ms;
 	int64_t disk_percent, wal_mb;
@@ -127,15 +135,15 @@ struct status_node {
 
 struct status_view {
 	bool active, quorate;
-	const struct status_id *group; /* the connected keepers */
-	int64_t keepers;               /* how many are configured */
+	const struct status_id *group; /* node ids of the connected keepers */
+	int64_t keepers;               /* how many keepers are configured */
 	int64_t device_votes;
-	/* Sentences, or "". */
+	/* Descriptions of problems with the quorum and the network, or "". */
 	const char *not_exclusive, *lost_packets;
 	const char *taken_out; /* why this node was removed, or "" */
 };
 
-/* A node with its data, as the record names it. */
+/* A node and the id of its data, as stored in the keepers' record. */
 struct status_member {
 	const struct status_member *next;
 	int64_t id;
@@ -162,10 +170,14 @@ struct status_record {
 	const struct status_rule *rules;
 	bool held; /* promotions are paused */
 	bool held_by_person, held_by_maintenance, leases_count;
-	bool spent; /* mode=lite waits for gaussha rearm */
+	/*
+	 * With mode=lite, a failover has happened, and the next needs gaussha
+	 * rearm.
+	 */
+	bool spent;
 };
 
-/* The promotion of the local node. */
+/* The progress of the local node's promotion. */
 struct status_promotion {
 	int64_t term;
 	bool writable;
@@ -178,7 +190,8 @@ struct status_outlook {
 	const char *node; /* the successor, or "" */
 	const char *sentence;
 	int64_t replay_ms;
-	int64_t takeover_ms; /* 0: unknown */
+	/* Expected duration of the failover; 0 if unknown. */
+	int64_t takeover_ms;
 	struct {
 		bool safe;
 	} has;
@@ -233,10 +246,13 @@ struct status_service {
 	} has;
 };
 
-/* One of the two regions.  While it does not reply, only its name is known. */
+/*
+ * One of the two regions. If the region does not reply, only its name is known.
+ */
 struct status_side {
 	const char *name, *stance;
-	const char *head; /* the primary, or the leading standby */
+	/* Its primary, or its standby that streams from the other region. */
+	const char *head;
 	int64_t turn, nodes, streaming;
 };
 
@@ -261,8 +277,9 @@ struct status_passed_over {
 struct status_database {
 	const struct status_database *next;
 	const char *name;
-	bool registered;   /* by an agent on this node, since its boot */
-	bool retains_peer; /* replconninfo has only a removed node */
+	/* An agent on this node has registered the database since the boot. */
+	bool registered;
+	bool retains_peer; /* replconninfo names only a removed node */
 	const struct status_node *nodes;
 	struct status_view view;
 	struct status_record record;
@@ -340,11 +357,16 @@ bool keeper_status_parse(
 bool keeper_history_parse(
     const char *text, struct keeper_history *ret_history, struct why *why);
 
-/* These zero the structure, and may be called again on it. */
+/*
+ * These free the memory and zero the structure, so a second call is harmless.
+ */
 void keeper_status_free(struct keeper_status *status);
 void keeper_history_free(struct keeper_history *history);
 
-/* The tests compare these with what the keeper prints. */
+/*
+ * The tables are exported so that tests can compare their keys with the
+ * keeper's output.
+ */
 extern const struct json_table keeper_status_table, keeper_history_table;
 
 #endif

@@ -15,7 +15,10 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
-/* Failed actions expire after a minute. */
+/*
+ * Timeout of the wait for failed actions to expire, which they do after a
+ * minute.
+ */
 #define EXPIRED_MS 150000
 #define POLL_MS    1000
 #define STATUS_MAX (4 * 1024 * 1024)
@@ -126,7 +129,10 @@ pacemaker_await_idle(int64_t timeout_ms, struct why *why)
 	return ok;
 }
 
-/* This exceeds the time by which a keeper delays the update of an attribute. */
+/*
+ * How long the CIB must stay unchanged. This is longer than a keeper delays the
+ * update of a node attribute.
+ */
 #define QUIET_MS 3000
 
 /* Polls only the CIB's root element, whose version changes with every
@@ -169,7 +175,10 @@ struct failure_search {
 	long changed; /* seconds since 1970; 0 while nothing was found */
 };
 
-/* Instances of a clone can be called "db:1". */
+/*
+ * Returns true if this lrm_resource element belongs to the resource. Instances
+ * of a clone have a suffix, as in "db:1".
+ */
 static bool
 is_of(const xmlNode *lrm_resource, const char *resource)
 {
@@ -180,7 +189,10 @@ is_of(const xmlNode *lrm_resource, const char *resource)
 	return strcmp(id, resource) == 0;
 }
 
-/* Keeps the reason of the latest operation that has one. */
+/*
+ * Stores the operation's exit reason in *search, if it has one and is the
+ * latest such operation so far.
+ */
 static void
 note_exit_reason(const xmlNode *operation, struct failure_search *search)
 {
@@ -194,7 +206,10 @@ note_exit_reason(const xmlNode *operation, struct failure_search *search)
 	why_set(&search->reason, "%s", reason);
 }
 
-/* A node's operations are in lrm, lrm_resources, lrm_resource. */
+/*
+ * Searches a node's operations for exit reasons. The CIB nests them in the
+ * elements lrm, lrm_resources and lrm_resource.
+ */
 static void
 search_operations(const xmlNode *parent, struct failure_search *search)
 {

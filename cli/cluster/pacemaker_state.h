@@ -18,8 +18,10 @@
 
 struct why;
 
-/* Waits until the failed actions on this node have expired; with "", on all
- * nodes. */
+/*
+ * Waits until Pacemaker's failed actions on this node have expired, or those on
+ * all nodes if node is "".
+ */
 bool pacemaker_await_no_failure(const char *node, struct why *why);
 
 /* Waits until Pacemaker has no actions left to run. */

@@ -19,8 +19,11 @@ struct selection {
 	char name[REQUEST_NAME_MAX];
 };
 
-/* name: "" for the only database.  On failure returns false and sets *why;
- * selection_close() is not needed then. */
+/*
+ * Fetches the keeper's status and selects the database of this name, or the
+ * only database if name is "". On failure returns false and sets *why;
+ * selection_close() is not needed then.
+ */
 bool selection_open(
     const char *name, struct selection *ret_selection, struct why *why);
 

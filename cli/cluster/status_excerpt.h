@@ -6,7 +6,10 @@
 
 #include <stdbool.h>
 
-/* Removes all other databases.  Returns false if there is none of this name. */
+/*
+ * Removes all databases but the named one from the text. Returns false if there
+ * is no database of this name.
+ */
 bool status_excerpt_make(char *text, const char *database);
 
 #endif

@@ -44,8 +44,10 @@ const char *status_lookup_presence(const struct status_node *node);
 /* Returns true if the node's last report is current. */
 bool status_lookup_is_online(const struct status_node *node);
 
-/* Returns true if a keeper has not reported since the last one joined or left.
- * Keepers before 0.5.0 take up to half a second. */
+/*
+ * Returns true if some keeper has not sent a report since a keeper last joined
+ * or left. Keepers before 0.5.0 take up to half a second to do so.
+ */
 bool status_lookup_awaits_reports(const struct status_database *database);
 
 /* Returns true if the node's report is current and its instance runs as a
@@ -60,14 +62,17 @@ const struct status_node *status_lookup_primary(
 /* Returns the name of status_lookup_primary(), or "". */
 const char *status_lookup_primary_name(const struct status_database *database);
 
-/* Returns the newest release among the keepers with a current report, or "". */
+/* Returns the newest GaussHA version among the online keepers, or "". */
 const char *status_lookup_newest(const struct status_database *database);
 
-/* Returns true if the node's keeper is of an earlier release. */
+/* Returns true if the node runs a GaussHA version older than "release". */
 bool status_lookup_is_older(
     const struct status_node *node, const char *release);
 
-/* Returns true if the keepers are of several releases, as during an upgrade. */
+/*
+ * Returns true if the nodes run different GaussHA versions, as during an
+ * upgrade.
+ */
 bool status_lookup_is_mixed(const struct status_database *database);
 
 /* Returns the primary's entry for this standby in its list "standbys", or
@@ -89,7 +94,10 @@ int status_lookup_percent(const struct status_node *node);
  * unknown. */
 bool status_lookup_lsn(const struct status_node *node, struct lsn *ret_lsn);
 
-/* Returns a position that this standby has replayed, or 0 if none is known. */
+/*
+ * Returns the highest WAL position that this standby is known to have replayed,
+ * or 0.
+ */
 struct lsn status_lookup_replayed(
     const struct status_node *primary, const struct status_node *node);
 
@@ -98,7 +106,10 @@ struct lsn status_lookup_replayed(
 bool status_lookup_lag(const struct status_node *primary,
     const struct status_node *node, int64_t *ret_bytes);
 
-/* Returns true if the database has two regions and this one does not lead. */
+/*
+ * Returns true if the database has two regions, and this region is not the one
+ * that may write.
+ */
 bool status_lookup_follows_region(const struct status_database *database);
 
 /* Returns why a node that is online could not serve, or NULL. */

@@ -32,7 +32,8 @@
 
 #define FORGET_MS 40000
 #define DEVICE_MS 60000
-#define COPY_MS   300000 /* without progress */
+/* How long the copy to a new node may make no progress. */
+#define COPY_MS   300000
 #define SETTLE_MS 150000
 
 static bool
@@ -100,8 +101,11 @@ set_votes(unsigned votes, struct why *why)
 	static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
 	static bool is_locked;
 
-	/* The lock is kept until exit.  That is safe, because no plan runs
-	 * gaussha quorum enable, which needs it, after this step. */
+	/*
+	 * The lock of corosync.conf is held until this process exits. gaussha
+	 * quorum enable needs that lock too, but no plan runs it after this
+	 * step.
+	 */
 	is_locked = is_locked || corosync_file_lock(why);
 	return is_locked && corosync_file_read(before, why) &&
 	       corosync_conf_set_votes(before, votes, after, why) &&
@@ -109,9 +113,11 @@ set_votes(unsigned votes, struct why *why)
 		   corosync_file_replace(after, why));
 }
 
-/* Resets the device's votes to fit the nodes in corosync.conf, in case pcs has
- * failed before changing them.  A single node keeps the vote from when it was a
- * pair. */
+/*
+ * Resets the quorum device's votes to fit the nodes in corosync.conf, in case
+ * pcs has failed before changing the node list. A cluster of one node keeps the
+ * device's vote that it had as a pair.
+ */
 static void
 restore_votes(void)
 {
@@ -250,7 +256,7 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 	const struct nodes_plan *plan = &it->plan;
 	const struct driver_step *last = &attempt->last;
 	const char *node = it->facts.node.name;
-	/* A new plan is followed from its beginning. */
+	/* A plan that was just made again starts at its first step. */
 	unsigned ndone = last->keeps_facts ? last->target : 0;
 
 	if (attempt->nacts == 0 && plan->script.nsteps == 0) {
@@ -408,8 +414,10 @@ nodes_change(const struct arguments *arguments,
 	return NODES_FAILED;
 }
 
-/* The whole of gaussha add or remove.  Completes the request from the
- * arguments, and returns the exit status. */
+/*
+ * Implements gaussha add and remove. Completes the request from the arguments,
+ * and returns the exit status.
+ */
 static int
 nodes_change_run(
     const struct arguments *arguments, struct nodes_request *request)

@@ -11,12 +11,15 @@
 
 struct arguments;
 
-/* Removes a node from the memory of Pacemaker's controllers. */
+/* Makes Pacemaker's controllers drop a node from their node caches. */
 bool nodes_apply_forget(const char *node, struct why *why);
 
-/* Saves the node's name for a repeated command.  If a new server has a lost
- * node's address, it also makes pcs forget that node: --skip-offline does not
- * skip a server that rejects the token. */
+/*
+ * Saves the node's name, in case the command must be repeated. If a new server
+ * has taken the lost node's address, this function also removes pcs's token for
+ * that node, because pcs --skip-offline does not skip a server that answers but
+ * rejects the token.
+ */
 bool nodes_apply_begin_removal(const char *node, bool is_lost, struct why *why);
 
 enum nodes_result {
@@ -29,8 +32,10 @@ enum nodes_result {
 bool nodes_change_parse(const char *operand, const char *addresses,
     struct cluster_node *ret_node, struct why *why);
 
-/* Plans the change, and with --apply makes it.  password: that of hacluster, or
- * "" to read it if it is needed. */
+/*
+ * Plans the addition or removal of a node, and carries it out with --apply.
+ * password is that of hacluster, or "" to read it when it is needed.
+ */
 enum nodes_result nodes_change(const struct arguments *arguments,
     const struct nodes_request *request, const char *password, struct why *why);
 

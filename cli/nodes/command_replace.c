@@ -45,7 +45,10 @@ is_of_member(const struct status_database *database, const char *address)
 	return node != NULL;
 }
 
-/* Returns a member that has reported no peers, as just after its start. */
+/*
+ * Returns a node that has not reported the addresses in its replconninfo, as
+ * just after its start, or NULL.
+ */
 static const struct status_node *
 find_unreported(const struct status_database *database)
 {
@@ -57,10 +60,11 @@ find_unreported(const struct status_database *database)
 }
 
 /*
- * Finds the address of the lost node.  Its keeper has reported it, unless the
- * local keeper was restarted since.  Otherwise it is the only address in the
- * members' configuration that no member has.  A member that lists the new
- * address has dropped the old one, so its other addresses are of other nodes.
+ * Finds the lost node's address. The status has that address, unless the local
+ * keeper was restarted after the node was lost. In that case it is the only
+ * address in the remaining nodes' replconninfo that belongs to none of them. A
+ * node whose replconninfo already has the new address is skipped, because it
+ * has dropped the old one.
  */
 static bool
 find_lost_address(const struct status_database *database,
@@ -90,8 +94,10 @@ find_lost_address(const struct status_database *database,
 			snprintf(ret_from, 64, "%s", address);
 		}
 	}
-	/* No other address is configured, so the old address is also the new
-	 * one: the machine keeps it, or the configuration was already changed.
+	/*
+	 * replconninfo has no unknown address. So either the new machine keeps
+	 * the old address, or replconninfo was already changed: in both cases
+	 * from equals to.
 	 */
 	if (ret_from[0] == '\0' &&
 	    (old != NULL || replace_plan_missing(database, to) == NULL))
@@ -135,9 +141,11 @@ count_online(const struct status_database *database)
 	return n;
 }
 
-/* Returns true if the new machine must have the old node's name.  A single
- * remaining Pacemaker node keeps that name for the node's id, so a machine with
- * another name would stay "pending". */
+/*
+ * Returns true if the new machine must have the old node's name. If only one
+ * node remains, its Pacemaker keeps mapping the node id to the old name, so a
+ * machine with another name would stay "pending".
+ */
 static bool
 needs_old_name(const struct status_database *database,
     const struct replace_options *options)
@@ -251,11 +259,16 @@ replace_plan_missing(const struct status_database *database, const char *to)
 #define CHANGED_MS 30000
 #define FENCED_MS  60000
 
-/* The advice after a failure.  A node that is added too early would get the id
- * that some nodes still have for the old one, which breaks the cluster. */
+/*
+ * The advice after a failed removal. A node that is added too early would get a
+ * node id that some nodes still use for the old node, which breaks the cluster.
+ */
 #define UNFINISHED "do not add the new node yet; " INTERRUPT_REPEAT
 
-/* "pcs cluster node add" requires an address for each link. */
+/*
+ * Returns the number of Corosync's links, because "pcs cluster node add"
+ * requires an address for each.
+ */
 static unsigned
 count_links(void)
 {
@@ -324,10 +337,10 @@ struct removal {
 	bool is_open;
 	struct selection selection;
 	struct replace_options options;
-	bool only_adds; /* the removal is done */
+	bool only_adds; /* the old node has been removed already */
 	struct nodes_facts facts;
 	struct replace_plan plan;
-	struct why obstacle; /* or "" */
+	struct why obstacle; /* why the removal cannot begin, or "" */
 	bool needs_rest; /* corosync.conf has changed, but pcs has not finished
 			  */
 };
@@ -389,9 +402,12 @@ remove_node(struct removal *it, struct why *why)
 	return it->needs_rest;
 }
 
-/* Returns true if the command also adds the new node: at a terminal without
- * --yes, or with --password-file.  Scripts for earlier releases, which lack
- * that option, add the node themselves, and would fail if it had joined. */
+/*
+ * Returns true if gaussha replace also adds the new node: at a terminal without
+ * --yes, or with --password-file. Scripts that were written for GaussHA
+ * versions without that option add the node themselves, and would fail if it
+ * had joined already.
+ */
 static bool
 adds_node(const struct arguments *arguments)
 {
@@ -410,8 +426,11 @@ is_new_listed(
 	return options->is_removed && !is_unlisted(options->new);
 }
 
-/* Returns true if the new server's pcsd accepts connections.  It is examined
- * further only after the removal, because pcs host auth needs all nodes. */
+/*
+ * Returns true if the new server's pcsd accepts connections. The server is
+ * examined further only after the old node's removal, because pcs host auth
+ * must reach all nodes.
+ */
 static bool
 is_prepared(const struct arguments *arguments, struct why *why)
 {
@@ -488,8 +507,10 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 
 	if (it->only_adds)
 		return (struct driver_step){ .verdict = DRIVER_DONE };
-	/* Wait for the fencing, because a script may run just after the node
-	 * was lost. */
+	/*
+	 * Wait until the lost node is fenced, because a script may run this
+	 * command just after the loss.
+	 */
 	if (it->facts.is_unclean && attempt->applies && !attempt->has_waited) {
 		why_set(why, "waiting until %s is fenced", it->options.old);
 		return (struct driver_step){ .verdict = DRIVER_WAIT,
@@ -597,8 +618,11 @@ add_or_advise(const struct removal *it, struct why *why)
 	if (it->only_adds) {
 		if (add_node(arguments, it->password, why) != NODES_DONE)
 			return false;
-		/* Remove the note here too, because the node may have joined
-		 * after an interrupted command. */
+		/*
+		 * Remove the file that marks an unfinished replacement here
+		 * too, because the node may have joined after an interrupted
+		 * command.
+		 */
 		if (arguments->apply)
 			(void)small_file_remove(
 			    NODES_NOTE_DIRECTORY, NODES_NOTE);

@@ -15,24 +15,32 @@ struct why;
 
 struct replace_options {
 	const char *old, *new; /* names of nodes */
-	const char *addresses; /* of the new node, the database's first */
-	unsigned nlinks;       /* in corosync.conf; 0 if unknown */
-	bool is_removed; /* this node's corosync.conf no longer has the old one
-			  */
+	/* The new node's addresses; the first is for the database. */
+	const char *addresses;
+	unsigned nlinks; /* number of links in corosync.conf; 0 if unknown */
+	/* This node's corosync.conf no longer lists the old node. */
+	bool is_removed;
 };
 
 struct replace_plan {
-	/* The database's addresses.  They are equal if the new machine has the
-	 * old one's. */
+	/*
+	 * The old and the new node's address for replication. They are equal if
+	 * the new machine has the old one's address.
+	 */
 	char from[64], to[64];
-	/* The nodes enforce local_access with the packet filter.  The keepers
-	 * then add the new address themselves, once the new node has these
-	 * rules too. */
+	/*
+	 * True if the nodes enforce local_access with the packet filter. The
+	 * keepers then add the new address to the database's configuration
+	 * themselves, once the new node has the filter's rules too.
+	 */
 	bool is_filtered;
 	/* Commands for root on a remaining node: removal removes the lost node,
 	 * and last adds the new machine once it is prepared. */
 	struct plan removal, last;
-	/* Runs instead of removal if that has already changed corosync.conf. */
+	/*
+	 * The steps that replace "removal" if pcs has already changed
+	 * corosync.conf.
+	 */
 	struct plan rest;
 };
 

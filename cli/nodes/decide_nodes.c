@@ -35,7 +35,10 @@ check_access(const struct nodes_facts *facts, struct why *why)
 	return facts->reaches_others;
 }
 
-/* nnodes: the cluster's size afterwards. */
+/*
+ * Checks that a quorum device can be set up if the change leaves two nodes.
+ * nnodes is the number of nodes after the change.
+ */
 static bool
 check_new_device(
     const struct nodes_facts *facts, unsigned nnodes, struct why *why)
@@ -185,9 +188,11 @@ check_cluster_for_new(const struct nodes_facts *facts, struct why *why)
 	return false;
 }
 
-/* Checks a node that is already in corosync.conf, as after an interrupted
- * gaussha add.  The cluster need not be healthy, because the remaining steps
- * may be what it lacks. */
+/*
+ * Checks a node that is already in corosync.conf, as after an interrupted
+ * gaussha add. The cluster need not be healthy, because it may become healthy
+ * only through the remaining steps.
+ */
 static bool
 check_listed(const struct nodes_facts *facts, struct why *why)
 {
@@ -268,7 +273,10 @@ check_leaving_node(const struct nodes_facts *facts, struct why *why)
 	return false;
 }
 
-/* The other nodes must have every commit, and be able to acknowledge more. */
+/*
+ * Checks that the remaining nodes have every commit, and that the primary can
+ * still acknowledge commits without the leaving node.
+ */
 static bool
 check_commits(const struct nodes_facts *facts,
     const struct nodes_database *database, struct why *why)
@@ -311,8 +319,11 @@ check_commits(const struct nodes_facts *facts,
 bool
 decide_nodes_may_remove(const struct nodes_facts *facts, struct why *why)
 {
-	/* An open upgrade does not prevent the removal of a lost node, because
-	 * it may be unable to end before that. */
+	/*
+	 * An unfinished upgrade does not prevent the removal of a lost node,
+	 * because the upgrade may be unable to finish while that node is
+	 * listed.
+	 */
 	if (facts->is_online && !check_upgrade(facts, why))
 		return false;
 	if (!check_leaving_node(facts, why) || !check_access(facts, why) ||
@@ -326,10 +337,10 @@ decide_nodes_may_remove(const struct nodes_facts *facts, struct why *why)
 }
 
 /*
- * Unlike a removal, a replacement may leave too few standbys, and the record
- * may still have rules of an earlier primary.  The present primary has all
- * commits that those rules cover, and may need the new standby before it can
- * drop them.
+ * Unlike a removal, a replacement is allowed even if too few standbys remain,
+ * or if the keepers' record still has synchronous rules of an earlier primary.
+ * The current primary has all commits made under those rules, and may need the
+ * new standby before it can drop the rules.
  */
 bool
 decide_nodes_may_replace(const struct nodes_facts *facts, struct why *why)
@@ -392,8 +403,11 @@ init_plan(struct nodes_plan *plan, unsigned nnodes)
 	plan->votes = decide_device_votes(nnodes);
 }
 
-/* Changes only the local file.  pcs then sends it to all nodes, so that they
- * load the new list of nodes and the votes for it at the same moment. */
+/*
+ * Plans to set the quorum device's votes in the local corosync.conf only. pcs
+ * then sends the file to all nodes, so that they load the new node list and the
+ * matching votes at the same moment.
+ */
 static void
 plan_votes(struct nodes_plan *plan)
 {
@@ -432,7 +446,10 @@ plan_forget(const char *nodes, struct nodes_plan *plan)
 	}
 }
 
-/* Gives a pair its quorum device, or starts it where it does not run. */
+/*
+ * Plans to set up the quorum device of a cluster of two nodes, or to start it
+ * on the nodes where it does not run.
+ */
 static void
 plan_device(const struct nodes_facts *facts, struct nodes_plan *plan)
 {
@@ -490,8 +507,11 @@ decide_nodes_plan_is_synchronous(
 	       !resource->is_lite && database->nstandbys < wanted;
 }
 
-/* Unsets the values that gaussha create gives a pair.  Any other value is the
- * administrator's, and so is any value in a larger cluster. */
+/*
+ * Plans to unset the parameters that gaussha create sets for two nodes, when a
+ * third one joins. Other values, and all values in a larger cluster, were
+ * chosen by the administrator and stay.
+ */
 static void
 plan_settings_of_three(const struct nodes_facts *facts,
     const struct nodes_database *database, struct nodes_plan *plan)
@@ -520,7 +540,10 @@ plan_settings_of_three(const struct nodes_facts *facts,
 	    resource->name);
 }
 
-/* Sets the values of gaussha create where the administrator has set none. */
+/*
+ * Plans to set the parameters that gaussha create sets for two nodes, unless
+ * the administrator has set them.
+ */
 static void
 plan_settings_of_pair(const struct nodes_facts *facts,
     const struct nodes_database *database, struct nodes_plan *plan)
@@ -608,8 +631,10 @@ note_third_node(const struct nodes_facts *facts, struct plan *script)
 static void
 plan_join(const struct nodes_facts *facts, struct nodes_plan *plan)
 {
-	/* The new node may get the id of a removed one, which no node may still
-	 * have in its memory. */
+	/*
+	 * The new node may get the node id of a removed one, so all nodes must
+	 * first forget removed nodes.
+	 */
 	if (facts->stale[0] != '\0') {
 		plan_sync(plan);
 		plan_forget(facts->stale, plan);
@@ -681,7 +706,10 @@ decide_nodes_plan_remove(
     const struct nodes_facts *facts, struct nodes_plan *ret_plan)
 {
 	bool is_pair = facts->nothers == 2;
-	/* pcs can only set up the device while it reaches all listed nodes. */
+	/*
+	 * pcs can set up the quorum device only while it reaches all nodes in
+	 * corosync.conf.
+	 */
 	bool is_early = is_pair && facts->is_listed && facts->is_online;
 
 	init_plan(ret_plan, facts->nothers);
@@ -699,8 +727,10 @@ decide_nodes_plan_remove(
 		plan_step_last(&ret_plan->script)->why =
 		    "The node leaves the cluster; its data directory stays";
 	}
-	/* Distribute corosync.conf again, because --skip-offline also skips an
-	 * unreachable node that stays. */
+	/*
+	 * Distribute corosync.conf again, because pcs --skip-offline also skips
+	 * a node that stays in the cluster but was unreachable.
+	 */
 	if (!facts->is_listed || !facts->is_online)
 		plan_sync(ret_plan);
 	plan_forget(facts->node.name, ret_plan);

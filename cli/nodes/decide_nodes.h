@@ -25,28 +25,35 @@
 enum nodes_device {
 	NODES_DEVICE_NONE,
 	NODES_DEVICE_GATEWAY,
-	NODES_DEVICE_FOREIGN, /* the administrator's, which is never changed */
+	/* Another kind of device, which is never changed. */
+	NODES_DEVICE_FOREIGN,
 };
 
-/* Releases are numbers as in fitness.h.  0 means unknown, also for sizes.
+/*
+ * Facts about one database. An openGauss release is a number such as 5000003
+ * for 5.0.3. A release or size of 0 is unknown.
  */
 struct nodes_database {
 	struct cib_database resource;
 	char primary[CIB_NAME_MAX]; /* "" if there is none */
 	bool is_paused;
-	/* The record still has a rule of an earlier primary. */
+	/*
+	 * A promotion is not finished: the keepers' record still lists the
+	 * synchronous standbys of an earlier primary.
+	 */
 	bool is_promoting;
 	/* Counts of the other nodes: ncopies have this database, nstandbys of
 	 * them may be synchronous standbys, and nstreaming of those stream. */
 	unsigned ncopies, nstandbys, nstreaming;
 	unsigned clone_max; /* 0 if it is not set */
-	long wal_senders;   /* max_wal_senders here */
+	long wal_senders;   /* max_wal_senders on this node */
 	uint32_t release, size_mb;
 
 	/* About the node that joins or leaves. */
 	bool may_be_synchronous, runs, is_ready;
-	bool has_own_commits;   /* it may have some that the primary lacks */
-	struct why own_commits; /* what to do about them */
+	/* The node may have commits that the primary lacks. */
+	bool has_own_commits;
+	struct why own_commits; /* the advice about those commits */
 	bool has_programs, has_data;
 	uint32_t its_release, free_mb;
 };
@@ -64,12 +71,12 @@ struct nodes_server {
 struct nodes_facts {
 	struct cluster_node node;
 	bool is_listed;  /* in this node's corosync.conf */
-	bool was_listed; /* Pacemaker or pcs remembers it */
-	bool is_leaving; /* its removal has begun here */
+	bool was_listed; /* Pacemaker or pcs still remembers the node */
+	bool is_leaving; /* this node has begun to remove it */
 	bool is_self, is_online, is_unclean;
 	bool has_other_address; /* corosync.conf lacks the typed address */
-	struct why
-	    address_user; /* a node or resource with its address, or "" */
+	/* Another node or a resource that has the same address, or "". */
+	struct why address_user;
 	struct nodes_server server;
 
 	unsigned nothers, nlinks;
@@ -78,22 +85,35 @@ struct nodes_facts {
 	char stale[NODES_LIST_MAX];
 	bool reaches_others; /* pcs is authorised on the other nodes */
 	bool starts_at_boot, has_power_fencing;
-	struct why upgrade; /* describes an open upgrade, or "" */
+	struct why upgrade; /* describes an unfinished upgrade, or "" */
 
 	enum nodes_device device;
-	unsigned votes, cast_votes; /* in the file, and in force */
-	bool lacks_device;          /* it does not run on some other node */
-	char gateway[SETTINGS_VALUE_MAX]; /* for a new device, or "" */
-	struct why device_obstacle; /* why there can be no new one, or "" */
+	/*
+	 * The quorum device's votes in corosync.conf, and in the running
+	 * Corosync.
+	 */
+	unsigned votes, cast_votes;
+	/* The quorum device does not run on some other node. */
+	bool lacks_device;
+	/* The address for a new quorum device, or "". */
+	char gateway[SETTINGS_VALUE_MAX];
+	/* Why no quorum device can be set up, or "". */
+	struct why device_obstacle;
 
-	bool is_replacement; /* the cluster returns to its former size */
+	/*
+	 * The change is part of gaussha replace, so the cluster's size is
+	 * restored.
+	 */
+	bool is_replacement;
 	unsigned ndatabases;
 	struct nodes_database databases[CIB_THINGS_MAX];
 };
 
 enum nodes_action {
-	NODES_RUN, /* the step is a command; all others are printed as comments
-		    */
+	/*
+	 * Runs the step's command. The other actions are printed as comments.
+	 */
+	NODES_RUN,
 	NODES_SET_VOTES,
 	NODES_FORGET, /* repeats the step's crm_node until it has an effect */
 	NODES_AWAIT_DEVICE,
@@ -107,18 +127,23 @@ struct nodes_plan {
 	struct plan script;
 	enum nodes_action actions[PLAN_STEPS_MAX]; /* one for each step */
 	unsigned votes;                            /* for NODES_SET_VOTES */
-	/* The plan must be made again after this many steps, because the
-	 * primary may have moved to the node meanwhile. */
+	/*
+	 * The number of preparing steps. After them the plan must be made
+	 * again, because the primary may have moved to the leaving node
+	 * meanwhile.
+	 */
 	unsigned npreparing;
-	bool allows_lone_primary; /* it sets sync_least=0 */
+	bool allows_lone_primary; /* the plan sets sync_least=0 */
 };
 
 /* These return false and set *why to the first obstacle and its remedy. */
 bool decide_nodes_may_add(const struct nodes_facts *facts, struct why *why);
 bool decide_nodes_may_remove(const struct nodes_facts *facts, struct why *why);
 
-/* Likewise for the removal and the addition of gaussha replace, before either
- * has begun.  The facts are those of the lost node. */
+/*
+ * The same checks for the two halves of gaussha replace, removal and addition,
+ * before either has begun. The facts describe the lost node.
+ */
 bool decide_nodes_may_replace(const struct nodes_facts *facts, struct why *why);
 bool decide_nodes_may_add_next(
     const struct nodes_facts *facts, struct why *why);
@@ -129,7 +154,9 @@ void decide_nodes_plan_add(
 void decide_nodes_plan_remove(
     const struct nodes_facts *facts, struct nodes_plan *ret_plan);
 
-/* Returns true if the new node's database is to end up synchronous. */
+/*
+ * Returns true if the new node will be a synchronous standby of this database.
+ */
 bool decide_nodes_plan_is_synchronous(
     const struct nodes_facts *facts, const struct nodes_database *database);
 

@@ -88,15 +88,21 @@ streams(const struct status_database *status, const char *name,
 		    &state->missing, "%s has not joined the cluster yet", name);
 	if (await_is_healthy(node, state))
 		return true;
-	/* Name the node in state->stopped, so that the wait shows the agent's
-	 * reason for not copying the database, which Pacemaker has stored. */
+	/*
+	 * The agent may have refused to copy the database. Naming the node in
+	 * state->stopped makes the wait show the agent's reason, which
+	 * Pacemaker has stored.
+	 */
 	if (node->wants_build || (node->building && state->percent == 0))
 		TEXT_COPY(state->stopped, name);
 	return false;
 }
 
-/* The primary reports a standby as synchronous a moment after the record does.
- * Commands that follow, such as gaussha status, use that report. */
+/*
+ * Returns true if both the keepers' record and the primary's report show the
+ * node as a synchronous standby. The report follows the record by a moment, and
+ * later commands such as gaussha status use the report.
+ */
 static bool
 is_synchronous(
     const struct status_database *status, const struct status_node *node)
@@ -188,8 +194,10 @@ may_be_synchronous(const struct cib_database *resource, const char *node)
 	       !items_have(resource->cascades, node);
 }
 
-/* Counts the other nodes that have this database.  With clone-max it may be
- * absent from some. */
+/*
+ * Counts the other nodes that have this database. With clone-max, some nodes
+ * may not have it.
+ */
 static void
 count_others(const struct status_database *status, struct nodes_facts *facts,
     struct nodes_database *database)
@@ -246,9 +254,12 @@ read_keeper_facts(const struct status_database *status,
 	const char *name = facts->node.name;
 	const struct status_node *node = status_lookup_node(status, name);
 
-	/* The keepers' first view needs all listed nodes, so it is inactive
-	 * while a new node has not started.  Accept the primary in that case
-	 * too, so that such a node can be removed. */
+	/*
+	 * The keepers form their first view only with all nodes of
+	 * corosync.conf, so the view is inactive while a new node has not
+	 * started. Trust the reported primary in that case too, so that such a
+	 * node can be removed.
+	 */
 	if (view->active || (facts->is_listed && node == NULL))
 		TEXT_COPY(
 		    database->primary, status_lookup_primary_name(status));
@@ -331,7 +342,10 @@ nodes_observe_was_listed(const char *node)
 	return pacemaker_node_by_name(&known, node) != NULL;
 }
 
-/* The list is printed, so it must not begin with a blank. */
+/*
+ * Appends a name. Unlike items_append(), it puts no blank before the first
+ * name, because the list is printed.
+ */
 static void
 append_name(char list[NODES_LIST_MAX], const char *name)
 {
@@ -346,7 +360,10 @@ add_listed(const struct remote_node *node,
     const struct nodes_pacemaker *pacemaker, struct nodes_facts *facts)
 {
 	if (items_same(node->name, facts->node.name)) {
-		/* Pacemaker and pcs need the letter case of corosync.conf. */
+		/*
+		 * Pacemaker and pcs need the name in the same case as in
+		 * corosync.conf.
+		 */
 		strcpy(facts->node.name, node->name);
 		facts->is_listed = true;
 		facts->is_self = node->is_self;
@@ -396,8 +413,10 @@ observe_members(
 	return true;
 }
 
-/* A node without typed addresses gets the first from corosync.conf, or from its
- * name. */
+/*
+ * Fills in the node's addresses. If the user has given none, the first one
+ * comes from corosync.conf, or from resolving the node's name.
+ */
 static bool
 observe_addresses(
     const struct cib *cib, struct nodes_facts *facts, struct why *why)
@@ -547,7 +566,7 @@ probe_server(struct nodes_facts *facts)
 		   items_same(host.address, node->addresses[0]));
 }
 
-/* Applies the checks of gaussha create to the last node. */
+/* Applies the checks of gaussha create to the last node in *hosts. */
 static void
 check_last_host(struct create_facts *hosts, struct why *ret_fault)
 {

@@ -11,8 +11,8 @@
 struct summary;
 
 /*
- * The nodes_status functions read from the status of the keeper and of
- * Pacemaker what matters for a node that joins or leaves.  Pure.
+ * The nodes_status_*() functions extract the facts about a joining or leaving
+ * node from the keeper's and Pacemaker's status. Pure.
  */
 
 struct nodes_pacemaker {
@@ -24,8 +24,11 @@ struct nodes_pacemaker {
 bool nodes_status_parse(const char *xml, size_t n,
     struct nodes_pacemaker *ret_pacemaker, struct why *why);
 
-/* status: the database in the keeper's status, or NULL.  Needs the node, the
- * other nodes and the resource in the facts. */
+/*
+ * Fills in *database from status, which is that database in the keeper's
+ * status, or NULL. facts->node, facts->others and database->resource must be
+ * set already.
+ */
 void nodes_status_read(const struct status_database *status,
     struct nodes_facts *facts, struct nodes_database *database);
 
@@ -50,7 +53,7 @@ typedef void nodes_summariser(const struct nodes_facts *facts,
 
 struct nodes_request {
 	struct cluster_node node; /* with the addresses that were typed */
-	const char *gateway;      /* "" for that of the default route */
+	const char *gateway;      /* "" for the gateway of the default route */
 	bool joins, is_replacement;
 	nodes_summariser *summarise; /* describes the change to the user */
 };

@@ -21,13 +21,16 @@
 #include "lib/why.h"
 
 /*
- * The length of the locked byte range encodes the enum lock_state.  The file's
- * content names the holder, and is valid only in state IS_HELD.  Release 0.6.0
- * locks the whole file and writes nothing to it.
+ * The lock file. The length of the locked byte range encodes the enum
+ * lock_state. The file's content names the holder, and is valid only in state
+ * IS_HELD. GaussHA 0.6.0 locks the whole file and writes nothing to it.
  */
 #define PATH OWN_DIRECTORY_RUN "/nodes.lock"
-/* In the environment of a command's children: the holder's process id, or
- * EMERGENCY if the command runs in spite of another holder. */
+/*
+ * The environment variable by which a command's children share its lock. It has
+ * the holder's process id, or EMERGENCY if the command runs although another
+ * has the lock.
+ */
 #define VARIABLE   "GAUSSHA_LOCK_HOLDER"
 #define EMERGENCY  "emergency"
 #define RECORD_MAX 96
@@ -39,19 +42,24 @@
 /* These numbers are sent between nodes. */
 enum lock_state {
 	IS_FREE,
-	IS_WANTED, /* its holder is still asking the other nodes */
+	IS_WANTED, /* a command is still asking the other nodes */
 	IS_HELD,
 };
 
 struct lock_holder {
 	int64_t state;
-	/* Zero or empty if unknown, as for a command of release 0.6.0. */
+	/*
+	 * These are zero or empty if unknown, as for a command of GaussHA
+	 * 0.6.0.
+	 */
 	int64_t pid, since_s;
 	const char *command;
 };
 
-/* Returns the descriptor, or -1.  It is never closed, because closing any
- * descriptor of the file would end the lock. */
+/*
+ * Returns the descriptor of the lock file, or -1. It is never closed, because
+ * closing any descriptor of the file would release the lock.
+ */
 static int
 open_file(void)
 {
@@ -184,7 +192,10 @@ static const struct json_row old_report_rows[] = {
 static const struct json_table old_report_table =
     JSON_TABLE(old_report, old_report_rows);
 
-/* Release 0.6.0 shows its lock only in the report for an upgrade. */
+/*
+ * Returns true if a node with GaussHA 0.6.0 has its lock taken. That version
+ * shows its lock only in its report for gaussha upgrade.
+ */
 static bool
 is_old_node_busy(struct remote_node *node)
 {
@@ -216,7 +227,10 @@ receive_holder(struct remote_node *node)
 			     : IS_FREE };
 }
 
-/* Returns the highest state of the other nodes, and describes its holder. */
+/*
+ * Queries the other nodes' locks. Returns the highest enum lock_state among
+ * them, and describes that lock's holder in *why.
+ */
 static enum lock_state
 ask_others(struct why *why)
 {

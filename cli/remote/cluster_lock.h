@@ -18,8 +18,10 @@ struct why;
 
 enum cluster_lock_scope {
 	LOCK_CLUSTER,
-	/* Locks this node only.  The command changes no other node, and may run
-	 * on all nodes at once. */
+	/*
+	 * Locks this node only. For a command that changes no other node, and
+	 * may run on all nodes at once.
+	 */
 	LOCK_NODE,
 	/* Like LOCK_NODE, but only warns if another command has the lock. */
 	LOCK_EMERGENCY,
@@ -43,7 +45,10 @@ bool cluster_lock_is_taken(void);
  * cluster_lock_take(). */
 bool cluster_lock_is_inherited(void);
 
-/* Replies to cluster_lock_take() of another node. */
+/*
+ * The remote command with which cluster_lock_take() queries another node's
+ * lock.
+ */
 extern const struct envelope_command cluster_lock_command;
 
 #endif

@@ -23,7 +23,10 @@ count_question_marks(const char *text)
 	return n;
 }
 
-/* Returns false if a byte was replaced, because it is not UTF-8. */
+/*
+ * Adds a string to the JSON. Returns false if it is not valid UTF-8, in which
+ * case the invalid bytes become "?".
+ */
 static bool
 add_text(struct json *json, const char *key, const char *text)
 {
@@ -49,7 +52,10 @@ add_object(struct json *json, const char *key, const struct json_table *table,
 	return is_exact;
 }
 
-/* link is the address of the pointer to the first element. */
+/*
+ * Adds a linked list as a JSON array. link is the address of the pointer to the
+ * first element.
+ */
 static bool
 add_list(struct json *json, const struct json_row *row, const void *link)
 {
@@ -206,8 +212,10 @@ parse_envelope(const char *text, const char *body_key,
 	envelope->language = members->language;
 	envelope->reason = members->reason;
 	envelope->body = members->body;
-	/* An unknown result, which a later release may send, counts as a
-	 * failure. */
+	/*
+	 * An unknown result, which a newer GaussHA version may send, counts as
+	 * a failure.
+	 */
 	envelope->result = ENVELOPE_FAILED;
 	for (unsigned i = 0; i < sizeof(results) / sizeof(results[0]); i++)
 		if (strcmp(members->result, results[i]) == 0)

@@ -25,13 +25,23 @@
 
 struct envelope_command {
 	const char *name;
-	unsigned timeout_s; /* then the command and its children are killed */
-	const struct json_table *arguments, *data; /* NULL: there are none */
-	/* Runs as root in a new process, and must validate the arguments.  It
-	 * adds members to data, which is also sent after a failure. */
+	/* After this time the command and its children are killed. */
+	unsigned timeout_s;
+	/*
+	 * The tables of the request's and the reply's JSON; NULL if it is
+	 * empty.
+	 */
+	const struct json_table *arguments, *data;
+	/*
+	 * Carries out the command, as root in a new process. It must validate
+	 * the arguments. It adds members to data, which is sent even after a
+	 * failure.
+	 */
 	bool (*serve)(
 	    const void *arguments, struct json *data, struct why *why);
-	/* NULL unless 0.6.0 has this command. */
+	/*
+	 * The command's format in GaussHA 0.6.0; NULL if that version lacks it.
+	 */
 	const struct envelope_legacy *legacy;
 };
 
@@ -41,10 +51,13 @@ struct envelope_legacy {
 	const char *subcommand;
 	enum remote_command number;
 	void (*format_request)(const void *arguments, char *text, size_t size);
-	/* Returns false if the text is invalid, or is that of another command.
-	 * The arguments are zeroed beforehand, and may point into the text. */
+	/*
+	 * Parses a request of 0.6.0. Returns false if the text is invalid, or
+	 * is a request for another command. *arguments is zeroed beforehand,
+	 * and its members may point into the text.
+	 */
 	bool (*parse_request)(char *text, void *arguments);
-	/* Prints to stdout.  failure is NULL after a success. */
+	/* Prints the reply to stdout. failure is NULL after a success. */
 	void (*print_reply)(const void *data, const struct why *failure);
 	/* Returns what serve() has returned on the other node. */
 	bool (*parse_reply)(
@@ -63,13 +76,16 @@ struct envelope {
 	const char *language;        /* of a request, or "" */
 	enum envelope_result result; /* of a reply */
 	const char *reason;          /* of a reply */
-	const void *body;            /* the arguments, or the data */
+	const void *body; /* a request's arguments, or a reply's data */
 
 	void *members;
 	struct json_storage *storage;
 };
 
-/* Adds the members of a structure that have a row.  A NULL text becomes "". */
+/*
+ * Adds those members of the structure to the JSON that have a row in the table.
+ * A NULL string becomes "".
+ */
 void envelope_add_members(
     struct json *json, const struct json_table *table, const void *structure);
 
@@ -77,20 +93,27 @@ void envelope_add_members(
 bool envelope_format_request(const struct envelope_command *command,
     const void *arguments, char *text, size_t size);
 
-/* Adds a language to a formatted request, unless it does not fit.  The node
- * then sends the translations of its texts in a line before the reply; see
- * cli/terminal/language.h. */
+/*
+ * Adds the user's language to a formatted request, unless it does not fit. The
+ * receiving node then sends the translations of its texts in a line before the
+ * reply; see cli/terminal/language.h.
+ */
 void envelope_add_language(char *text, size_t size, const char *language);
 
-/* Add the members of the data between these two calls.  If they do not fit,
- * the reply is a failure without them. */
+/*
+ * These two functions enclose a reply; the caller adds the members of "data"
+ * between the calls. If those members do not fit, the reply becomes a failure
+ * without data.
+ */
 struct json envelope_begin_reply(char *text, size_t size);
 void envelope_end_reply(
     struct json *reply, enum envelope_result result, const char *reason);
 
-/* These first free the previous content of *envelope.  With a NULL table they
- * skip the body.  If the output has several lines, the last one that begins
- * like a reply is parsed. */
+/*
+ * These parse a request or a reply, after freeing the previous content of
+ * *envelope. With a NULL table they skip the body. If the output has several
+ * lines, the last one that begins like a reply is parsed.
+ */
 bool envelope_parse_request(const char *text, const struct json_table *table,
     struct envelope *envelope, struct why *why);
 bool envelope_parse_reply(const char *output, const struct json_table *table,

@@ -20,7 +20,7 @@
 /* Extra time for fetching the output, added to the command's own timeout. */
 #define FETCH_MS 15000
 
-/* Returns 0 if Corosync does not run. */
+/* Returns this node's id in Corosync, or 0 if Corosync does not run. */
 static uint32_t
 find_own_id(void)
 {

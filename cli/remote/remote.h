@@ -26,11 +26,12 @@ struct remote_node {
 
 	/* The result of the last command. */
 	enum remote_state state;
-	struct why why;  /* of a failure; "it" stands for the node */
+	/* The reason for a failure; its text refers to the node as "it". */
+	struct why why;
 	int exit_status; /* if REMOTE_DONE */
 	char *output;    /* if REMOTE_DONE: stdout and stderr */
-	const void
-	    *data; /* of the reply to an envelope; NULL if there is none */
+	/* The parsed data of an envelope's reply; NULL if there is none. */
+	const void *data;
 
 	uint32_t command;
 	const char *input;
@@ -60,23 +61,30 @@ void remote_list_offline(
 /* Returns the node of this name, which may be this one, or NULL. */
 struct remote_node *remote_find(struct remote_nodes *nodes, const char *name);
 
-/* Starts the command.  On this node it runs only in remote_receive(). */
+/*
+ * Starts the command on the node. If that is the local node, the command does
+ * not run until remote_receive().
+ */
 void remote_send(struct remote_node *node,
     const struct envelope_command *command, const void *arguments);
 
-/* Waits for the reply, and returns true if the command has succeeded.  The
- * state is REMOTE_DONE if the node has replied, also with a failure, and
- * REMOTE_TOO_OLD if it does not have the command.  After REMOTE_FAILED it is
- * unknown whether the command has run.  The data is valid until the node's next
- * command. */
+/*
+ * Waits for the reply, and returns true if the command has succeeded.
+ * node->state is REMOTE_DONE if the node has replied, even with a failure, and
+ * REMOTE_TOO_OLD if it does not have the command. After REMOTE_FAILED it is
+ * unknown whether the command has run. node->data is valid until the node's
+ * next command.
+ */
 bool remote_receive(struct remote_node *node);
 
 /* Calls remote_send() and remote_receive(). */
 bool remote_ask(struct remote_node *node,
     const struct envelope_command *command, const void *arguments);
 
-/* The following functions run the commands of enum remote_command, which have
- * no envelope. */
+/*
+ * The following functions run the commands of enum remote_command, which do not
+ * use the JSON format of envelope.h.
+ */
 
 /* Starts the command with this text as its standard input.  A node that is off
  * or too old fails at once.  On this node the command runs only in

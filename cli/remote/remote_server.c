@@ -75,7 +75,9 @@ serve_envelope(const char *text)
 	envelope_end_reply(&reply, result, why.text);
 	envelope_close(&request);
 	language_end_reply(stdout);
-	/* The command may have left a line unfinished. */
+	/*
+	 * Begin a new line, because the command's output may not end with one.
+	 */
 	printf("\n%s\n", reply_text);
 	return result == ENVELOPE_DONE;
 }
@@ -109,7 +111,10 @@ has_legacy_name(const struct envelope_command *command, const char *subcommand)
 	       strcmp(command->legacy->subcommand, subcommand) == 0;
 }
 
-/* Several commands may share one subcommand of 0.6.0. */
+/*
+ * Serves a request in the format of GaussHA 0.6.0. Several commands may share
+ * one subcommand, so each of them tries to parse the request.
+ */
 static bool
 serve_legacy(const char *subcommand, const char *text)
 {

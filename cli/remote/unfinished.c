@@ -19,15 +19,23 @@
 #include "lib/shell_words.h"
 #include "lib/text.h"
 
-/* The prefix is not "gaussha-", because the keepers hold all properties with
- * that prefix in memory. */
+/*
+ * The name of the cluster property that holds a mark. Its prefix is not
+ * "gaussha-", because the keepers hold all properties with that prefix in
+ * memory.
+ */
 #define NAME      "gaussha_unfinished-%s"
 #define NAME_SIZE 48
 #define TEXT_MAX  (UNFINISHED_LINE_MAX + 112)
-/* An emergency command must not wait long for Pacemaker. */
+/*
+ * Timeout for reading or writing a mark. It is short, because an emergency
+ * command must not wait long for Pacemaker.
+ */
 #define PACEMAKER_MS 3000
-/* Marks with goes_on are ignored after this time, because the cluster has long
- * finished the request. */
+/*
+ * The mark of a command that the cluster completes by itself (goes_on) is
+ * ignored after this time, when the cluster has long finished.
+ */
 #define GOES_ON_S 3600
 
 /* The commands of a row finish or undo each other, and so share a mark. */
@@ -50,12 +58,13 @@ group_of(const char *command)
 	return NGROUPS - 1;
 }
 
-/*
- * The text of a mark.
- */
+/* Writing and parsing the text that marks an unfinished command. */
 
-/* Returns the length of the argument without a value that may be a secret: that
- * of a setting, or a connection string. A number or a single word stays. */
+/*
+ * Returns how much of an argument may be shown. The value of a setting and a
+ * connection string may hold a secret, and are cut off, unless the value is a
+ * number or a single word.
+ */
 static size_t
 public_length(const char *argument)
 {
@@ -216,9 +225,10 @@ store(enum place place, unsigned group, const char *text, struct why *why)
  */
 
 static struct {
-	char line[UNFINISHED_LINE_MAX]; /* "": it leaves no marks */
+	/* The command line; "" if marks are disabled. */
+	char line[UNFINISHED_LINE_MAX];
 	unsigned group;
-	char text[TEXT_MAX]; /* "" before the first act */
+	char text[TEXT_MAX]; /* the mark; "" before the first change */
 	char former[PLACES][TEXT_MAX];
 	bool is_stored[PLACES];
 } own;
@@ -304,9 +314,7 @@ unfinished_note(enum unfinished_event event)
 	own.is_stored[IN_CLUSTER] = own.is_stored[ON_NODE] = false;
 }
 
-/*
- * The marks of other processes.
- */
+/* Finding the unfinished commands of other processes. */
 
 struct unfinished_process {
 	int64_t pid;
@@ -340,8 +348,10 @@ const struct envelope_command unfinished_command = { .name = "runs",
 	.arguments = &process_table,
 	.serve = serve };
 
-/* Returns true if the mark's process still runs.  An unreachable node counts as
- * false, because it is usually down. */
+/*
+ * Returns true if the process that wrote the mark still runs. Returns false if
+ * its node is unreachable, because such a node is usually down.
+ */
 static bool
 still_runs(const struct unfinished *mark, enum place place)
 {

@@ -39,18 +39,23 @@ bool unfinished_parse(const char *text, struct unfinished *ret_mark);
 void unfinished_describe(const struct unfinished *mark, struct why *ret_what,
     struct why *ret_remedy);
 
-/* Enables marks for this process.  It is not called in a command that another
- * command has started. */
+/*
+ * Makes this process record a mark while it changes something. A command that
+ * another command has started does not call this function.
+ */
 void unfinished_init(int argc, char *const argv[]);
 
 enum unfinished_event {
 	/* Before each act. */
 	UNFINISHED_ACTS,
-	UNFINISHED_ACTS_HERE, /* on this node only */
-	UNFINISHED_REQUESTS,  /* the cluster finishes it without the command */
+	UNFINISHED_ACTS_HERE, /* an act that changes only this node */
+	/* An act that the cluster completes even without the command. */
+	UNFINISHED_REQUESTS,
 	/* At the end, unless the command has failed halfway. */
-	UNFINISHED_GIVES_UP, /* restores the mark of an earlier attempt */
-	UNFINISHED_IS_DONE,  /* also removes an earlier attempt's mark */
+	/* The command has not finished: restore an earlier attempt's mark. */
+	UNFINISHED_GIVES_UP,
+	/* Remove the mark, and also that of an earlier attempt. */
+	UNFINISHED_IS_DONE,
 };
 
 void unfinished_note(enum unfinished_event event);
@@ -59,14 +64,20 @@ void unfinished_note(enum unfinished_event event);
 void unfinished_print(FILE *out);
 void unfinished_check(struct findings *findings);
 
-/* Returns true if this command, or one that it would undo, has a mark. */
+/*
+ * Returns true if this command, or one that it would undo, is marked as
+ * unfinished.
+ */
 bool unfinished_has(const char *command);
 
 /* Removes the marks of all interrupted commands. Returns false and sets *why on
  * failure. */
 bool unfinished_forget(struct why *why);
 
-/* Replies whether a command's process still runs on this node. */
+/*
+ * The remote command that tells whether the process of a mark still runs on
+ * this node.
+ */
 extern const struct envelope_command unfinished_command;
 
 #endif

@@ -32,7 +32,7 @@
 /* The file that gaussha report writes, and the temporary directory in which its
  * content is collected.  Only root can read either. */
 struct report_file {
-	char path[PATH_MAX]; /* of the result */
+	char path[PATH_MAX]; /* path of the finished archive */
 	int directory;       /* descriptor of the directory of path */
 	char stage[64];      /* the temporary directory */
 	char name[64];       /* of the archive's top directory */
@@ -58,8 +58,11 @@ free_bytes_in(const char *directory)
 	return (uint64_t)st.f_bavail * st.f_frsize;
 }
 
-/* Returns /var/tmp, or /run if /var/tmp is short of space and /run has more.  A
- * full disk is a common reason for making a report. */
+/*
+ * Returns /var/tmp, or /run if /var/tmp is short of space and /run has more.
+ * The fallback matters because a full disk is a common reason for making a
+ * report.
+ */
 static const char *
 choose_parent(void)
 {
@@ -99,8 +102,11 @@ report_file_close(const struct report_file *file)
 	close(file->directory);
 }
 
-/* output: "" for a new file in /var/tmp, or in /run if that is full. On success
- * the caller must call report_file_close(). */
+/*
+ * Prepares the report's file and its temporary directory. output is the file's
+ * path, or "" for a new file in /var/tmp, or in /run if /var/tmp is full. On
+ * success the caller must call report_file_close().
+ */
 static bool
 report_file_open(const char *output, struct report_file *file, struct why *why)
 {
@@ -148,9 +154,11 @@ copy(const char *from, int to)
 	return n == 0 && fsync(to) == 0;
 }
 
-/* Packs the content, and replaces the file atomically.  tar does not write the
- * result itself, because another user may own its directory and could place a
- * link there. */
+/*
+ * Packs the content, and replaces the report's file atomically. tar does not
+ * write to the final path itself, because another user may own that directory
+ * and could place a link there.
+ */
 static bool
 report_file_write(const struct report_file *file, struct why *why)
 {

@@ -15,7 +15,10 @@
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
 #define COMMAND "_command"
-/* Part of the name of a queued change: cli/settings/change_queue.h. */
+/*
+ * This text occurs in the name of every node attribute that holds a queued
+ * change of settings; see cli/settings/change_queue.h.
+ */
 #define CHANGE        "-change-"
 #define CHANGE_DIGITS 8
 
@@ -51,7 +54,7 @@ static const char *const keywords[] = {
 	"transparent_encrypted_string",
 	"transparent_encrypt_kms_url",
 	"tde_cmk_id",
-	/* the server's echo of archive_command and the like */
+	/* log messages that quote archive_command and the like */
 	"command was",
 	"archive command \"",
 	"restore command \"",
@@ -71,8 +74,10 @@ static const char *const keywords[] = {
 	"parameters: $",
 };
 
-/* Phrases that begin with a keyword, but are kept because an analysis needs
- * them. */
+/*
+ * Phrases that begin like a keyword for a secret, but stay in the report
+ * because they are needed to analyse a fault.
+ */
 static const char *const harmless[] = {
 	"archive_command is empty",
 	"password authentication failed",
@@ -86,8 +91,10 @@ static const char *const harmless[] = {
 	"password_reuse",
 };
 
-/* Returns the length of the entry with which the text begins, or 0. The entries
- * are in lower case. */
+/*
+ * Returns the length of the table's entry with which the text begins, or 0. The
+ * entries must be in lower case.
+ */
 static size_t
 match(const char *const table[], size_t count, const char *text, size_t n)
 {
@@ -122,8 +129,11 @@ is_login(const char *text, size_t n)
 	return false;
 }
 
-/* Returns true for the end of a name such as archive_command, if its value may
- * follow. A shell command can have a secret in any form. */
+/*
+ * Returns true if the text begins with the "_command" of a name such as
+ * archive_command, and the value may follow. Such a value is removed, because a
+ * shell command can contain a secret in any form.
+ */
 static bool
 is_command(const char *text, size_t n)
 {
@@ -174,7 +184,10 @@ find_secret_keyword(const char *text, size_t n)
 			return text + at + strlen(COMMAND);
 		if (is_queued_change(text + at, n - at))
 			return text + at + strlen(CHANGE);
-		/* -W is the password of openGauss's tools, -w of gs_initdb. */
+		/*
+		 * openGauss's tools take a password after -W, and gs_initdb
+		 * after -w.
+		 */
 		if (is_login(text + at, n - at) ||
 		    begins_keyword(text + at, n - at, " -W") ||
 		    (is_initdb && begins_keyword(text + at, n - at, " -w")))
@@ -183,11 +196,14 @@ find_secret_keyword(const char *text, size_t n)
 	return NULL;
 }
 
-#define SECRET_MIN  4
-#define SECRET_LONG 8  /* a secret this long is not part of a word by chance */
-#define WORD_MIN    6  /* shortest part of a value that is learned separately */
-#define WORD_LONG   12 /* a word with this many letters is no ordinary word */
-#define MASK        "********"
+#define SECRET_MIN 4
+/* A secret of this length does not occur inside another word by chance. */
+#define SECRET_LONG 8
+/* The shortest part of a value that is treated as a secret of its own. */
+#define WORD_MIN 6
+/* A word with this many letters is not considered an ordinary word. */
+#define WORD_LONG 12
+#define MASK      "********"
 
 struct text_span {
 	const char *at;
@@ -235,9 +251,11 @@ is_plain(struct text_span text)
 	return !has_digit || !has_letter;
 }
 
-/* Learns a text that may be a secret.  Such texts fill at most half of the
- * list, so that there is room for the values of parameters that are known to be
- * secret. */
+/*
+ * Adds a text that may be a secret to the known secrets. Such texts fill at
+ * most half of the list, so that room remains for the values of parameters that
+ * are certainly secret.
+ */
 static void
 learn_suspect(struct redact_known *known, struct text_span text)
 {
@@ -250,7 +268,10 @@ learn_suspect(struct redact_known *known, struct text_span text)
 	redact_learn(known, secret);
 }
 
-/* Learns the parts of "-pSECRET", "user:SECRET" or a URL, but no host name. */
+/*
+ * Treats the parts of an argument such as "-pSECRET", "user:SECRET" or a URL as
+ * possible secrets, except for host names.
+ */
 static void
 learn_argument(struct redact_known *known, const char *argument)
 {
@@ -274,8 +295,10 @@ learn_argument(struct redact_known *known, const char *argument)
 	}
 }
 
-/* Learns the arguments of a command, except for paths, because a program that
- * fails may print any of them. */
+/*
+ * Treats the arguments of a shell command as possible secrets, except for
+ * paths, because a program that fails may print any of them.
+ */
 static void
 learn_command(struct redact_known *known, const char *command)
 {
@@ -352,9 +375,11 @@ find_cut(const struct redact_known *known, const char *begin, const char *end)
 	return cut;
 }
 
-/* Returns true if a line of Pacemaker's log has a value that may be a secret.
+/*
+ * Returns true if a line of Pacemaker's log has a value that may be a secret.
  * Pacemaker logs each change of its configuration, including former values that
- * were never learned. */
+ * are not among the known secrets.
+ */
 static bool
 has_suspect_pair(const char *begin, const char *value, const char *end)
 {
@@ -370,9 +395,11 @@ has_suspect_pair(const char *begin, const char *value, const char *end)
 	return !is_plain((struct text_span){ at, (size_t)(end - at) });
 }
 
-/* Writes a line up to its first possible secret, and returns true if the rest
- * was removed.  In the XML that Pacemaker logs the value can precede the name,
- * so the cut may move back to "value=". */
+/*
+ * Writes a line up to its first possible secret, and returns true if the rest
+ * was removed. In the XML that Pacemaker logs, a value can precede its name, so
+ * the line may be cut earlier, at "value=".
+ */
 static bool
 put_cut(FILE *out, const struct redact_known *known, const char *begin,
     const char *end)
@@ -389,8 +416,10 @@ put_cut(FILE *out, const struct redact_known *known, const char *begin,
 	return cut != NULL;
 }
 
-/* Learns a setting that was commented out, and the value of an option such as
- * ldapbindpasswd. */
+/*
+ * Collects the secrets in a line of a configuration file, including those in a
+ * setting that is commented out, or in an option such as ldapbindpasswd.
+ */
 static void
 learn_line(struct redact_known *known, const char *at, const char *end)
 {
@@ -427,9 +456,11 @@ put_conf(FILE *out, struct redact_known *known, const char *at, const char *end)
 	}
 }
 
-/* Writes lines without their secrets; a cut extends to the end of the entry.
- * In a log, a line without a time continues the entry if it is indented, or if
- * the entry began with a time. */
+/*
+ * Writes lines without their secrets: everything from a secret to the end of
+ * its entry is removed. In a log, a line without a timestamp continues the
+ * previous entry if it is indented, or if that entry began with a timestamp.
+ */
 static void
 put_lines(FILE *out, const struct redact_known *known, const char *at,
     const char *end, bool is_log)
@@ -511,7 +542,7 @@ has_secret(struct text_span text)
 	return find_secret_keyword(text.at, text.n) != NULL;
 }
 
-/* Returns the value as programs get it, without XML's entities. */
+/* Decodes XML's entities in a value, to get the text that programs receive. */
 static void
 decode_value(struct text_span value, char secret[REDACT_SECRET_MAX])
 {
@@ -537,8 +568,11 @@ decode_value(struct text_span value, char secret[REDACT_SECRET_MAX])
 	secret[n] = '\0';
 }
 
-/* Returns true if the attributes "value" and "op-digest" of this tag are
- * secret. The address of a webhook is its password. */
+/*
+ * Returns true if the attributes "value" and "op-digest" of this tag are
+ * secret. That includes an alert recipient's URL, because a webhook's URL
+ * serves as its password.
+ */
 static bool
 is_secret_tag(const char *at, const char *end)
 {
@@ -589,7 +623,7 @@ enum agent_kind {
 	AGENT_WITH_LOGIN, /* a fence agent or an alert */
 };
 
-/* Returns the agent to which the text after this tag belongs. */
+/* Returns the kind of agent that owns the parameters after this tag. */
 static enum agent_kind
 find_agent(const char *at, const char *end, enum agent_kind before)
 {
@@ -643,9 +677,12 @@ is_common(struct text_span value)
 	       is(value, "false") || is(value, "null");
 }
 
-/* Learns the value of a parameter in the CIB.  A queued change is not split
- * into words, because they are mostly harmless and no program has seen them
- * yet.  For the limit, see learn_suspect(). */
+/*
+ * Collects the secrets in the value of a parameter in the CIB. A queued change
+ * of settings is not split into words, because its words are mostly harmless
+ * and no program has received them yet. learn_suspect() explains the limit of
+ * half the list.
+ */
 static void
 learn_value(struct redact_known *known, struct text_span name,
     struct text_span value, bool is_secret, enum agent_kind agent)
@@ -660,7 +697,10 @@ learn_value(struct redact_known *known, struct text_span name,
 		learn_command(known, secret);
 }
 
-/* Returns the position after the tag's last attribute. */
+/*
+ * Writes a tag's attributes without their secrets. Returns the position after
+ * the last attribute.
+ */
 static const char *
 put_attributes(FILE *out, struct redact_known *known, const char *at,
     const char *end, enum agent_kind agent)
@@ -712,9 +752,12 @@ put_xml(FILE *out, struct redact_known *known, const char *at, const char *end)
 	}
 }
 
-/* Frees the text and returns a masked copy, or NULL.  A short secret is not
- * masked at the beginning of a longer word, because the rest of the word would
- * reveal it. */
+/*
+ * Replaces each occurrence of the secret in the text. Returns the result, or
+ * NULL, and frees the text if it has made a copy. A short secret is not masked
+ * at the beginning of a longer word, because the rest of the word would reveal
+ * it.
+ */
 static char *
 mask(char *text, size_t *n, const char *secret)
 {

@@ -2,10 +2,10 @@
 /*
  * redact.h - removes secrets from configuration and logs. Pure.
  *
- * Secrets are found by their place in the configuration, and then removed from
- * every text, whatever sentence quotes them. A log can also have former values,
- * and its quoting cannot be trusted. So everything after the name of a secret
- * setting, or after a word such as "password", is removed up to the end of the
+ * Secrets are recognised by the settings that hold them, and then removed from
+ * every text in which they occur. A log may also contain former values, and its
+ * quoting cannot be trusted. So everything after the name of a secret setting,
+ * or after a word such as "password", is removed up to the end of the log
  * entry.
  */
 #ifndef CLI_REPORT_REDACT_H
@@ -23,10 +23,12 @@
 
 enum redact_format {
 	REDACT_LINES, /* each line is an entry */
-	REDACT_CONF,  /* like lines, but drops comments and learns secrets */
-	REDACT_LOG,   /* an entry can have several lines */
-	REDACT_JSON,  /* the result is still valid JSON */
-	REDACT_XML,   /* the result is still valid XML; learns secrets */
+	/* Like REDACT_LINES, but drops comments and collects the secrets. */
+	REDACT_CONF,
+	REDACT_LOG,  /* an entry can have several lines */
+	REDACT_JSON, /* the result is still valid JSON */
+	/* The result is still valid XML. Also collects the secrets. */
+	REDACT_XML,
 };
 
 struct redact_known {
@@ -37,9 +39,11 @@ struct redact_known {
 	char names[REDACT_NAMES_MAX][CONF_NAME_MAX]; /* of custom settings */
 };
 
-/* To learn a text means to add it to the known secrets, which are then removed
- * from every text. A secret of fewer than four bytes is ignored, because it
- * would match everywhere. */
+/*
+ * Adds a secret to *known ("learns" it), so that it is removed from every text.
+ * A secret of fewer than four bytes is ignored, because it would match
+ * everywhere.
+ */
 void redact_learn(struct redact_known *known, const char *secret);
 
 /* Adds the parts of a setting's value to the known secrets, if this setting of

@@ -59,8 +59,10 @@ add_control_data(struct report_part *part, const struct instance *instance,
 	(void)report_part_add_run(part, name, REDACT_LINES, &tool);
 }
 
-/* Sets TZ to log_timezone, in which the server writes its log.  TZ can name a
- * file, so a path is not accepted. */
+/*
+ * Sets TZ to the server's log_timezone, in which it writes its log. A value
+ * that looks like a path is ignored, because TZ can name a file to read.
+ */
 static void
 use_zone(const char *zone)
 {
@@ -90,8 +92,11 @@ add_database_logs(struct report_part *part, const struct instance *instance,
 		    instance->owner);
 }
 
-/* The logs of a database that cannot start matter most, so a damaged data
- * directory is read as the user that last ran it. */
+/*
+ * Opens a damaged data directory as the user that last ran the database. The
+ * report needs this, because the logs of a database that cannot start matter
+ * most.
+ */
 static bool
 open_damaged(const struct cib_database *database, struct instance *ret_instance)
 {
@@ -234,8 +239,11 @@ static const struct journal {
 	{ "journal-kernel.log", { "_TRANSPORT=kernel" } },
 };
 
-/* The syslog files are searched for these words, because the journal is often
- * lost at a reboot, and fencing reboots the node. */
+/*
+ * The report includes the syslog lines that contain one of these words. The
+ * journal does not suffice, because it is often lost at a reboot, and fencing
+ * reboots the node.
+ */
 static const char *const syslog_keywords[] = { "gaussha", "opengauss",
 	"corosync", "pacemaker", " kernel: ", NULL };
 
@@ -256,7 +264,10 @@ add_tool(struct report_part *part, const char *name, enum redact_format format,
 	return report_part_add_run(part, name, format, &tool);
 }
 
-/* Returns the text, valid until the next call, or NULL. */
+/*
+ * Adds a file to the report. Returns its original text, valid until the next
+ * call, or NULL.
+ */
 static const char *
 add_file(struct report_part *part, const char *directory, const char *name,
     enum redact_format format)
@@ -338,9 +349,11 @@ add_corosync_log(struct report_part *part, const char *path)
 		report_part_note(part, "%s: no such file", path);
 }
 
-/* Collects this node's files.  The configuration comes first, so that its
- * secrets are learned before the logs are copied.  The tools come last, because
- * they may hang when the cluster has a fault. */
+/*
+ * Collects this node's files. The configuration comes first, so that its
+ * secrets are known before the logs are copied. The tools come last, because
+ * they may hang when the cluster has a fault.
+ */
 static void
 collect(struct report_part *part, const struct settings *corosync)
 {
@@ -356,8 +369,11 @@ collect(struct report_part *part, const struct settings *corosync)
 		if (report_logs_add(part, &logs[i]) == 0)
 			report_part_note(part, "%s/%s: no such file",
 			    logs[i].directory, logs[i].patterns[0]);
-	/* Keep gaussha status from printing other nodes' values, because their
-	 * secrets are not known here. */
+	/*
+	 * Keep gaussha status from printing the values of other nodes'
+	 * settings, because secrets in them are not known here and would not be
+	 * removed.
+	 */
 	if (setenv(DIFFERENCES_WITHOUT_VALUES, "1", 1) != 0)
 		part->error = errno;
 	for (size_t i = 0; i < COUNT(tools); i++)

@@ -22,7 +22,10 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* gaussha check runs several programs, and the host may be overloaded. */
+/*
+ * Timeout for each tool. It is long, because gaussha check runs several
+ * programs, and the host may be overloaded.
+ */
 #define RUN_MS 30000
 
 static volatile sig_atomic_t is_interrupted;
@@ -107,8 +110,11 @@ report_part_add_run(struct report_part *part, const char *name,
 	ok = run(tool, &why);
 	if (tool->noutput > 0 && (ok || format != REDACT_XML))
 		report_part_add(part, name, format, output, tool->noutput);
-	/* Use *why only if there is no output, because it quotes the end of the
-	 * output, perhaps from the middle of a secret. */
+	/*
+	 * Report *why only if the tool has printed nothing. Otherwise *why
+	 * quotes the end of the output, which may begin in the middle of a
+	 * secret.
+	 */
 	if (!ok && tool->noutput == 0)
 		report_part_note(part, "%s: %s", name, why.text);
 	else if (!ok)
@@ -125,7 +131,9 @@ report_part_add_run(struct report_part *part, const char *name,
 }
 
 #define FILES_MAX 256
-/* Only so much of a file is searched, because it is read into memory. */
+/*
+ * At most this much of a log file is searched, because it is read into memory.
+ */
 #define READ_MAX ((size_t)128 * 1024 * 1024)
 
 struct file {

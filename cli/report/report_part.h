@@ -21,7 +21,10 @@ struct run;
 /* The path by which a report runs other commands of gaussha. */
 #define REPORT_PART_SELF "/proc/self/exe"
 
-/* The limit for each log, with its rotated files, and for each tool. */
+/*
+ * The size limit for each log, including its rotated files, and for each tool's
+ * output.
+ */
 #define REPORT_PART_SOURCE_MAX ((size_t)8 * 1024 * 1024)
 
 struct report_part {
@@ -48,22 +51,30 @@ void report_part_add(struct report_part *part, const char *name,
 void report_part_note(struct report_part *part, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Runs the tool and adds its output, also if it fails. Sets the deadline and
- * the buffer of *tool. Returns the output with its secrets, which is valid
- * until the next call, or NULL on failure. */
+/*
+ * Runs the tool and adds its output to the report, even if the tool fails. Sets
+ * the deadline and the buffer of *tool. Returns the original output, with its
+ * secrets, valid until the next call; or NULL on failure.
+ */
 const char *report_part_add_run(struct report_part *part, const char *name,
     enum redact_format format, struct run *tool);
 
 struct report_logs {
-	const char *prefix; /* of the names in the report */
+	const char *prefix; /* prefix for the files' names in the report */
 	const char *directory;
-	const char *patterns[3]; /* of names; ends with NULL */
-	/* Only lines with one of these words; ends with NULL. NULL: all. */
+	/* Patterns of file names; the list ends with NULL. */
+	const char *patterns[3];
+	/*
+	 * Only lines with one of these words are added. The list ends with
+	 * NULL; without a list, all lines are added.
+	 */
 	const char *const *keywords;
 	/* The files are read with this owner's rights. NULL: as root. */
 	const struct instance *owner;
-	/* Every user can create files in the directory, so only those of root
-	 * are added. */
+	/*
+	 * Every user can create files in the directory, so only files that root
+	 * owns are added.
+	 */
 	bool is_public;
 };
 

@@ -13,19 +13,23 @@
 
 struct why;
 
-/* Makes the other nodes begin to collect. */
+/* Requests that the other nodes begin to collect their files. */
 void report_peers_start(struct remote_nodes *peers, struct time_span span);
 
-/* Unpacks each part into a new directory with the node's name.  If a part is
- * missing, the node's why has the reason. */
+/*
+ * Fetches each node's files, and unpacks them into a new subdirectory with the
+ * node's name. If a node's files are missing, its member "why" has the reason.
+ */
 void report_peers_fetch(struct remote_nodes *peers, const char *directory);
 
 #define PART_ARCHIVE_MB_MAX 1024
 
-/* Examines and unpacks another node's part.  This runs as root, so the part
- * must have only plain files of a limited size.  fd is a tar file with gzip
- * that has the directories REPORT/NODE.  Their content goes into the directory,
- * which must not exist. */
+/*
+ * Checks and unpacks the archive with another node's files. This runs as root,
+ * so the archive must contain only plain files of a limited size. fd is a
+ * .tar.gz file with the directories REPORT/NODE. Their content goes into
+ * "directory", which must not exist.
+ */
 bool report_peers_unpack(int fd, const char *directory, struct why *why);
 
 #endif

@@ -9,7 +9,10 @@
 
 #define DAY_S 86400
 
-/* Returns what follows a number of at most ndigits, or NULL. */
+/*
+ * Parses a number of at most ndigits digits. Returns the text after it, or
+ * NULL.
+ */
 static const char *
 parse_number(const char *text, size_t ndigits, time_t *ret_number)
 {
@@ -112,11 +115,17 @@ time_span_text(time_t when, char ret_text[TIME_SPAN_TEXT_MAX])
 	return ret_text;
 }
 
-/* log_line_prefix can put other fields before the time. */
+/*
+ * How far into a line a timestamp is searched for, because log_line_prefix can
+ * put other fields before it.
+ */
 #define PREFIX_MAX 64
 #define DAY_S      86400
 
-/* In the pattern, 9 is a digit, and ? any character. */
+/*
+ * Returns true if the text begins with the pattern, in which 9 matches a digit,
+ * and ? any character.
+ */
 static bool
 fits(const char *text, size_t n, const char *pattern)
 {
@@ -145,7 +154,7 @@ parse_clock(const char *text, struct tm *tm)
 	tm->tm_sec = two_digits(text + 9);
 }
 
-/* tm_year is 0 if the line has no year. */
+/* Parses the timestamp of a log line. tm_year is 0 if it has no year. */
 static bool
 parse(const char *line, size_t n, struct tm *ret_tm)
 {

@@ -18,9 +18,10 @@ struct time_span {
 };
 
 /*
- * since: "30m", "2h" or "7d". from and to: "2026-12-25 18:30", also with
- * seconds or without the time; "18:30" for today; "@" and seconds since 1970.
- * Each is NULL if not given. By default the span is the day before its end.
+ * Parses the options for the time span; each is NULL if not given. since is
+ * like "30m", "2h" or "7d". from and to are like "2026-12-25 18:30", optionally
+ * with seconds or without the time; or "18:30" for today; or "@" and seconds
+ * since 1970. By default the span is one day long.
  */
 bool time_span_parse(const char *since, const char *from, const char *to,
     time_t now, struct time_span *ret_span, struct why *why);
@@ -34,13 +35,15 @@ bool time_span_line_has_time(const char *line, size_t n);
 
 struct log_span {
 	size_t begin, end; /* offsets in the text */
-	bool is_cut;       /* older entries of the span exceed the limit */
+	/* Older entries of the span were omitted because of the size limit. */
+	bool is_cut;
 };
 
 /*
- * Returns the newest entries of the span that fit into limit bytes. A text
- * without any time counts as a whole. written: when the log last changed, which
- * gives the year to lines that have none.
+ * Finds the newest log entries within the time span that fit into limit bytes.
+ * If the text has no timestamps, all of it counts as within the span. written
+ * is the log's modification time, which supplies the year for timestamps
+ * without one.
  */
 struct log_span time_span_find_in_log(const char *text, size_t n,
     struct time_span span, time_t written, size_t limit);

@@ -40,7 +40,7 @@ parse_value(const char *text, char ret_value[CONF_VALUE_MAX])
 	is_quoted = *text == '\'';
 	if (is_quoted && (++text == end || *--end != '\''))
 		return false;
-	/* Typographic quotes come from a word processor. */
+	/* Reject typographic quotes, which come from a word processor. */
 	if (!is_quoted && (strncmp(text, "\u2018", 3) == 0 ||
 			      strncmp(text, "\u201c", 3) == 0))
 		return false;
@@ -260,7 +260,10 @@ change_format(const struct change *change, char ret_text[CHANGE_TEXT_MAX])
 	return true;
 }
 
-/* Returns the text after the operand's semicolon, or NULL. */
+/*
+ * Decodes one operand of a change's text. Returns the text after the operand's
+ * semicolon, or NULL.
+ */
 static const char *
 decode_operand(const char *text, char ret_operand[CHANGE_OPERAND_MAX])
 {
@@ -316,9 +319,11 @@ change_file(const struct change *change)
 	return change->kind == CHANGE_SET ? "postgresql.conf" : "pg_hba.conf";
 }
 
-/* Returns false and sets *why if this server may not support the rule.
- * openGauss cannot test a rule, and ignores the whole file if it rejects
- * one. */
+/*
+ * Returns false and sets *why if this server may not support the rule. The
+ * check is needed because openGauss cannot test a rule in advance, and ignores
+ * all of pg_hba.conf if it rejects one rule.
+ */
 static bool
 is_supported(const char *rule, const struct change_facts *facts,
     const char *before, struct why *why)

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * change.h - what one gaussha set or gaussha hba changes: several settings, or
- * one rule.  Pure.
+ * one rule of pg_hba.conf. Pure.
  *
- * As text, a change is one line that needs no quoting in XML.  Each item is
- * "set|add|remove PREVIOUS POSITION TEXT;", with %XX for special bytes.
- *
- * A setting that goes back to its default has that value and the position 1.
- * 0.6.0 ignores a setting's position, so it writes the value instead of
- * removing the line.
+ * As text, a change is one line that needs no quoting in XML. Each item is
+ * "set|add|remove PREVIOUS POSITION TEXT;", with %XX for special bytes. A
+ * setting that is reset to its default is encoded with the default value and
+ * the position 1. GaussHA 0.6.0 ignores a setting's position, so it writes that
+ * value instead of removing the line.
  */
 #ifndef CLI_SETTINGS_CHANGE_H
 #define CLI_SETTINGS_CHANGE_H
@@ -30,11 +29,13 @@
 enum change_kind { CHANGE_SET, CHANGE_ADD, CHANGE_REMOVE };
 
 struct change_item {
-	char name[CONF_NAME_MAX];   /* in lower case; "" for a rule */
-	char value[CONF_VALUE_MAX]; /* or the rule */
+	char name[CONF_NAME_MAX]; /* in lower case; "" for a rule */
+	/* The setting's value, or the rule of pg_hba.conf. */
+	char value[CONF_VALUE_MAX];
 	uint32_t previous; /* a hash of the value or rule that it replaces */
 	uint32_t position; /* hba_edit_position(), or 0 */
-	bool is_default;   /* the setting's lines are removed */
+	/* Reset the setting to its default, by removing its lines. */
+	bool is_default;
 };
 
 struct change {
@@ -68,37 +69,51 @@ bool change_parse(const char *text, struct change *ret_change, struct why *why);
 const char *change_file(const struct change *change);
 
 /*
- * decide_change_rule() refuses a rule that openGauss would accept, but that
- * would harm the cluster.  gauss/settings/setting_table.h does so for settings.
+ * decide_change_rule() refuses a rule of pg_hba.conf that openGauss would
+ * accept, but that would harm the cluster. gauss/settings/setting_table.h has
+ * the same kind of check for settings.
  */
 
-/* Facts about the node on which a rule is tried. */
+/* Facts about the node on which a new rule of pg_hba.conf is tested. */
 struct change_facts {
 	const char *owner;
 	struct hba_nodes nodes;
 	/* The locality of host and of local_host, for each entry of
 	 * nodes.peers. */
 	enum hba_locality peer_locality[PEERS_MAX], own_locality[PEERS_MAX];
-	bool has_tls, has_authority; /* ssl and ssl_ca_file */
+	/* Whether ssl is on, and ssl_ca_file is set. */
+	bool has_tls, has_authority;
 };
 
-/* before and after are the texts of pg_hba.conf. */
+/*
+ * Returns false and sets *why if the change of pg_hba.conf would harm the
+ * cluster. before and after are the file's texts without and with the change.
+ */
 bool decide_change_rule(const struct change *change,
     const struct change_facts *facts, const char *before, const char *after,
     struct why *why);
 
-/* Returns true if this text of postgresql.conf has the effect of every setting.
- * A default may be spelled out: 0.6.0 writes it instead of removing the line,
- * and openGauss copies the primary's file to the standbys. */
+/*
+ * Returns true if this text of postgresql.conf already has every setting of the
+ * change. A reset to the default also counts if the file states the default
+ * value: GaussHA 0.6.0 writes that value instead of removing the line, and
+ * openGauss copies the primary's file to the standbys.
+ */
 bool decide_change_is_in_effect(const struct change *change, const char *conf);
 
-/* Finds the directory into which the server will archive by this setting.
- * Returns false unless it is certain. */
+/*
+ * Finds the directory into which a new archive_command would copy the WAL.
+ * Returns false if the item is another setting, or if the directory is not
+ * certain.
+ */
 bool decide_change_archive(
     const struct change_item *item, char ret_directory[PATH_MAX]);
 
-/* Explains the units if cause, the server's error, is about the value of this
- * setting.  unit: as in pg_settings.  Otherwise leaves *remedy as it is. */
+/*
+ * Sets *remedy to an explanation of the setting's units, if the server's error
+ * message "cause" is about the value of this setting. Otherwise leaves *remedy
+ * unchanged. unit is as in pg_settings.
+ */
 void decide_change_explain_unit(
     const char *cause, const char *name, const char *unit, struct why *remedy);
 

@@ -22,7 +22,7 @@ struct queued_change {
 	char text[CHANGE_TEXT_MAX];
 };
 
-/* Reads Pacemaker's nodes for the next two functions. */
+/* Reads the CIB's section "nodes", which the next two functions use. */
 bool change_queue_read(struct why *why);
 
 /* Finds Pacemaker's name of a node.  Returns false if it has never joined. */
@@ -37,7 +37,7 @@ bool change_queue_delete(const struct queued_change *change, struct why *why);
 /* Queues a change for several nodes atomically. */
 struct change_batch {
 	const char *database;
-	int fd; /* of the XML for cibadmin */
+	int fd; /* descriptor of the XML that is passed to cibadmin */
 	bool ok;
 };
 

@@ -32,8 +32,11 @@ roll_out(const char *name, const struct arguments *arguments)
 	return driver_run(&command, &rollout, arguments, arguments->apply);
 }
 
-/* Shows the named settings, or the rules if there are none.  A node that does
- * not reply is shown as such, and then fails the command. */
+/*
+ * Shows the named settings of all nodes, or their rules of pg_hba.conf if no
+ * setting is named. If a node does not reply, the output says so and the
+ * command fails.
+ */
 static int
 show(const struct arguments *arguments, const struct change *names)
 {
@@ -85,7 +88,10 @@ command_set(const struct arguments *arguments)
 	return shows ? show(arguments, change) : roll_out("set", arguments);
 }
 
-/* The rule may be one operand, or one for each column. */
+/*
+ * Parses the operands of gaussha hba add or remove. The rule may be given as
+ * one operand, or as one operand for each column.
+ */
 static bool
 parse_rule(const struct arguments *arguments, struct change *ret_change,
     struct why *why)

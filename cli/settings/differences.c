@@ -33,9 +33,9 @@ struct comparison {
 	FILE *out;
 };
 
-/* The last result for a database. */
+/* The cached result of differences_find() for one database. */
 struct node_settings {
-	uint32_t hash; /* of the nodes' names and hashes */
+	uint32_t hash; /* hash of the nodes' names and configuration hashes */
 	char *lines;
 	char nodes[LIST_MAX];
 };
@@ -72,7 +72,10 @@ print_difference(struct comparison *comparison, const char *sentence,
 	output_line(comparison->out, line);
 }
 
-/* Returns the last line of this name that is compared, or NULL. */
+/*
+ * Returns the node's last line for this setting, among those that are compared
+ * between the nodes, or NULL.
+ */
 static const struct written_setting *
 find_shared(const struct node_files *node, const char *name)
 {
@@ -174,8 +177,11 @@ find_holders(const struct comparison *comparison, const char *rule)
 	return bits;
 }
 
-/* Compares the rules of this node that no earlier node in the list has.  A
- * standby's rule needs no removal if one of the primary's will replace it. */
+/*
+ * Compares this node's rules of pg_hba.conf, except those that an earlier node
+ * in the list has. Removing a standby's rule is not suggested if adding one of
+ * the primary's rules would replace it anyway.
+ */
 static void
 compare_rules(struct comparison *comparison, unsigned node)
 {
@@ -270,7 +276,10 @@ differences_print_rules(const struct node_files nodes[], unsigned n,
 	return compare(nodes, n, false, database, out);
 }
 
-/* Lists the primary, and then the nodes whose hash differs from its own. */
+/*
+ * Lists the primary, and then the nodes whose configuration hash differs from
+ * the primary's.
+ */
 static unsigned
 select_nodes(const struct status_database *database,
     struct node_files ret_nodes[COMPARED_MAX], uint32_t *ret_hash)

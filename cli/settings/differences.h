@@ -20,8 +20,11 @@ struct node_files {
 	const struct settings_reply *reply; /* its reply to the verb "list" */
 };
 
-/* Prints a line for each difference from nodes[0].  The commands name the
- * database unless it is "".  Returns a bit for each node that differs. */
+/*
+ * Prints a line for each setting or rule in which a node differs from nodes[0].
+ * The suggested commands name the database unless it is "". Returns a bit for
+ * each node that differs.
+ */
 unsigned differences_print(const struct node_files nodes[], unsigned n,
     const char *database, FILE *out);
 
@@ -29,9 +32,11 @@ unsigned differences_print(const struct node_files nodes[], unsigned n,
 unsigned differences_print_rules(const struct node_files nodes[], unsigned n,
     const char *database, FILE *out);
 
-/* Returns the lines of differences_print() for a database of this status, or
- * "".  They are valid until the next call, and are fetched again only when a
- * hash changes. */
+/*
+ * Returns the lines of differences_print() for this database, or "". They are
+ * valid until the next call. The nodes' files are fetched again only if the
+ * hash of a node's configuration has changed.
+ */
 const char *differences_find(
     const struct keeper_status *status, const struct status_database *database);
 

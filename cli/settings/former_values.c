@@ -42,8 +42,11 @@ find_former(const struct change_item *item, const struct untried_change *change,
 	if (read_copy(facts->database, SAVED_FILE, setting) &&
 	    fnv1a(setting->value) == item->previous)
 		return true;
-	/* A node that was being rebuilt during gaussha set has no SAVED_FILE
-	 * for it, so use the stored copy of postgresql.conf. */
+	/*
+	 * A node that was being rebuilt during gaussha set has no SAVED_FILE
+	 * from before the change, so use the other stored copy of
+	 * postgresql.conf.
+	 */
 	return fnv1a(item->is_default ? "" : item->value) != item->previous &&
 	       read_copy(facts->database, "postgresql.conf", setting);
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * former_values.h - records what gaussha set overwrites on this node, for a
- * server that does not start with the change: gauss/markers/untried.h.
+ * former_values.h - records the values that gaussha set overwrites on this
+ * node, so that they can be restored if the server does not start with the new
+ * ones; see gauss/markers/untried.h.
  */
 #ifndef CLI_SETTINGS_FORMER_VALUES_H
 #define CLI_SETTINGS_FORMER_VALUES_H
@@ -17,15 +18,22 @@ struct former_facts {
 	const struct instance *instance;
 	const char *conf; /* the present text of postgresql.conf */
 	bool server_answers;
-	bool is_rejected;          /* this node does not write the change */
-	const bool *is_reloadable; /* for each item */
+	bool is_rejected; /* this node has rejected the change */
+	/* For each item of the change, whether a reload applies it. */
+	const bool *is_reloadable;
 };
 
-/* Copies postgresql.conf before a change is queued. The primary may send its
- * changed file before this node applies its queue. */
+/*
+ * Saves a copy of postgresql.conf before a change is queued, because the
+ * primary may overwrite this node's file with its changed one before this node
+ * applies the change.
+ */
 void former_values_save_file(const char *database, const char *conf);
 
-/* Call this before the change is written. */
+/*
+ * Records the values that the change will overwrite. Call it before the change
+ * is written.
+ */
 bool former_values_record(const struct change *change,
     const struct former_facts *facts, struct why *why);
 

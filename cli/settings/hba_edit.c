@@ -57,8 +57,11 @@ hba_edit_is_shared(const char *rule, const struct hba_nodes *nodes)
 	       FNV1A_BEGIN;
 }
 
-/* Returns true if both rules match the same connections.  "reject" is appended
- * in case the rule has no method; after a method it is ignored. */
+/*
+ * Returns true if both rules match the same connections. The method "reject" is
+ * appended to the rule in case it has none; the parser ignores that word after
+ * a real method.
+ */
 static bool
 is_for_same_connections(const char *line, const char *rule)
 {
@@ -129,8 +132,11 @@ find_successor(const char *text, const char *rule, uint32_t position,
 	return same != NULL && !is_reached ? same : begin;
 }
 
-/* Copies the lines up to end, except those for the rule's connections with this
- * method; NULL stands for any method.  Returns the end of the copy. */
+/*
+ * Copies the lines up to end, except those that match the same connections as
+ * the rule and have this method (any method if it is NULL). Returns the end of
+ * the copy.
+ */
 static char *
 copy_others(const char *text, const char *end, const char *rule,
     const char *method, char *out)

@@ -31,13 +31,18 @@ bool hba_edit_has_line(const char *text, const char *rule);
 /* Returns true if the rule names no node, so all nodes should have it. */
 bool hba_edit_is_shared(const char *rule, const struct hba_nodes *nodes);
 
-/* Finds the first rule for the same connections, or "".  The given rule needs
- * no method. */
+/*
+ * Copies the first rule in the text that matches the same connections as the
+ * given rule, or "" if there is none. The given rule may omit its method.
+ */
 bool hba_edit_find(
     const char *text, const char *rule, char ret_found[HBA_EDIT_RULE_MAX]);
 
-/* Returns the rule's position as a hash of the shared rule before it, or 0 if
- * it is missing or not shared. */
+/*
+ * Returns the rule's position in the text, encoded as a hash of the shared rule
+ * (see hba_edit_is_shared()) before it. Returns 0 if the rule is missing or is
+ * not shared.
+ */
 uint32_t hba_edit_position(
     const char *text, const char *rule, const struct hba_nodes *nodes);
 

@@ -106,8 +106,11 @@ find_defaults(struct rollout *rollout, struct why *why)
 	return true;
 }
 
-/* Tests the change on all nodes.  If a node already has the rule, the test is
- * repeated with its position, so that the other nodes use the same one. */
+/*
+ * Tests the change on all nodes. If a node already has the new rule of
+ * pg_hba.conf, the test is repeated with the rule's position on that node, so
+ * that the other nodes insert it at the same place.
+ */
 static bool
 try_everywhere(struct rollout *rollout, struct why *why)
 {
@@ -169,8 +172,10 @@ describe_effect(const struct rollout *rollout, struct why *ret_effect)
 		why_set(ret_effect, "No restart is needed.");
 }
 
-/* Finds the nodes and tests the change on them.  Each node first applies its
- * queue, which finishes the change of an interrupted command. */
+/*
+ * Finds the nodes and tests the change on them. Each node first applies its
+ * queued changes, which completes the work of an interrupted command.
+ */
 static bool
 observe(void *state, struct why *why)
 {
@@ -225,8 +230,11 @@ decide_rollout_step(
 		.is_last = attempt->last.action + 1 == ROLLOUT_APPLY_OTHERS };
 }
 
-/* Returns the names of the nodes with this timing.  The result is valid until
- * the next call for the same timing. */
+/*
+ * Returns the names of the nodes that can apply the change at this time (now,
+ * later or never). The result is valid until the next call with the same
+ * timing.
+ */
 static const char *
 list_nodes(const struct settings_nodes *nodes, enum timing timing)
 {
@@ -410,8 +418,11 @@ queue_change(struct rollout *rollout, struct why *why)
 	return change_queue_commit(&batch, why);
 }
 
-/* Prints the result.  It first waits until the keepers have read the new files,
- * because they would otherwise report a difference for a while. */
+/*
+ * Prints the result. First waits until the keepers have read the new files,
+ * because they would otherwise report for a while that the nodes' settings
+ * differ.
+ */
 static void
 finish(const struct rollout *rollout)
 {

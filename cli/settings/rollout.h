@@ -17,19 +17,22 @@
 struct rollout {
 	const char *database; /* as typed; "" for the only one */
 	struct change change;
-	struct settings_nodes nodes; /* with their replies to the trial */
-	struct why effect;           /* whether a restart is needed */
+	/* The nodes, with the results of testing the change. */
+	struct settings_nodes nodes;
+	struct why effect; /* whether a restart is needed */
 };
 
-/* The primary goes first, or it could overwrite a standby's new postgresql.conf
- * with its old one. */
+/*
+ * The steps of a change. The primary applies the change first, because it could
+ * otherwise overwrite a standby's new postgresql.conf with its old one.
+ */
 enum rollout_action {
 	ROLLOUT_QUEUE = 1,
 	ROLLOUT_APPLY_FIRST,
 	ROLLOUT_APPLY_OTHERS,
 };
 
-/* Its state is a struct rollout. */
+/* gaussha set and hba, for driver_run(). The state is a struct rollout. */
 extern const struct driver_command rollout_driver;
 
 #endif

@@ -16,12 +16,16 @@ enum timing { TIMING_NOW, TIMING_LATER, TIMING_NEVER };
 
 struct settings_node {
 	struct remote_node *remote;
-	char name[NODE_NAME_MAX]; /* in Pacemaker */
+	char name[NODE_NAME_MAX]; /* the node's name in Pacemaker */
 	enum timing timing;
 	/* These are valid until the next request to this node. */
 	const struct settings_reply *reply; /* never NULL */
 	struct why failure;                 /* "" after a success */
-	char *queue; /* settings_nodes_list(): a queued change in each line */
+	/*
+	 * The node's queued changes, one per line; set by
+	 * settings_nodes_list().
+	 */
+	char *queue;
 };
 
 struct settings_nodes {
@@ -32,19 +36,28 @@ struct settings_nodes {
 	    all[SETTINGS_NODES_MAX + 1]; /* the primary first */
 };
 
-/* database: "" for the only one.  The result starts as all zeros. */
+/*
+ * Finds the database's nodes. database is "" for the only one. *nodes must be
+ * all zeros before the first call.
+ */
 bool settings_nodes_find(
     const char *database, struct settings_nodes *nodes, struct why *why);
 
-/* Sends the request in parallel to the nodes from index first up to end, except
- * those that are off.  Returns false and sets *why to the first failure. */
+/*
+ * Sends the request in parallel to the nodes with an index from first to end -
+ * 1, except those that are off. Returns false and sets *why to the first
+ * failure.
+ */
 bool settings_nodes_ask(struct settings_nodes *nodes, unsigned first,
     unsigned end, const char *verb, const char *change, struct why *why);
 
 /* Requests the settings and rules of all nodes, and reads their queues. */
 bool settings_nodes_list(struct settings_nodes *nodes, struct why *why);
 
-/* Returns the setting of the first server that shows it, or NULL. */
+/*
+ * Returns the setting as reported by the first running server that has it, or
+ * NULL.
+ */
 const struct shown_setting *settings_nodes_shown(
     const struct settings_nodes *nodes, const char *name);
 

@@ -41,10 +41,7 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/*
- * The local_change functions try a change on this node's instance, and write
- * it.
- */
+/* The local_change_*() functions test and write a change on this node. */
 
 #define LOCAL_CHANGE_SETTINGS_MAX 2048
 
@@ -52,7 +49,7 @@
 struct server_setting {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX], unit[8], context[16];
 	char fallback[CONF_VALUE_MAX]; /* the value if no file sets it */
-	bool is_of_session;            /* other sessions have another value */
+	bool is_of_session; /* the value applies only to our session */
 };
 
 /* This structure is too large for the stack. */
@@ -70,18 +67,18 @@ enum local_verdict {
 	LOCAL_ACCEPTED,
 	LOCAL_REJECTED,
 	LOCAL_BROKEN,  /* the server also rejects the file without the change */
-	LOCAL_UNKNOWN, /* the trial has failed */
+	LOCAL_UNKNOWN, /* the test itself could not be run */
 };
 
-/* The trial copy of postgresql.conf.  It is in the data directory, so that
- * relative includes are found. */
+/* The copy of postgresql.conf in which a change is tested. It is in the data
+ * directory, so that relative includes are found. */
 #define TRIAL_FILE "gaussha.trial.conf"
 #define TRIAL_MS   20000
 #define QUERY_MS   5000
 #define WRITE_MS   10000
-/* A reload is sent several times.  The server ignores one while its file is
- * locked, as when it sends the file to a standby, and does not show which rules
- * it has loaded. */
+/* How many times the server is told to reload. It ignores a reload while its
+ * configuration file is locked, as when it sends the file to a standby, and
+ * there is no way to see which rules it has loaded. */
 #define RELOADS   3
 #define RELOAD_MS 200
 
@@ -164,7 +161,7 @@ local_change_read(struct local_change *local, const char *file, struct why *why)
 	    n < 0 ? strerror((int)-n) : "it is not a text file");
 }
 
-/* Gets the value or rule of local->before that the item replaces, or "". */
+/* Copies the value or rule in local->before that the item replaces, or "". */
 static bool
 local_change_previous(const struct local_change *local,
     const struct change_item *item, char ret_text[CONF_VALUE_MAX])
@@ -178,7 +175,7 @@ local_change_previous(const struct local_change *local,
 	return setting.found;
 }
 
-/* Makes local->after from local->before. */
+/* Applies the change to local->before, and puts the result in local->after. */
 static bool
 local_change_edit(
     struct local_change *local, const struct change *change, struct why *why)
@@ -328,7 +325,7 @@ is_usual_hba(const struct instance *instance, const char *path)
 	       usual.st_dev == named.st_dev && usual.st_ino == named.st_ino;
 }
 
-/* A rule must be valid both now and at the next start. */
+/* Tests a pg_hba.conf rule, which must be valid now and after a restart. */
 static enum local_verdict
 try_rule(const struct local_change *local, const struct change *change,
     struct why *why)
@@ -379,7 +376,7 @@ try_rule(const struct local_change *local, const struct change *change,
 	return LOCAL_BROKEN;
 }
 
-/* Judges local->after, and sets *why unless it is accepted. */
+/* Tests the new file in local->after; sets *why unless it is accepted. */
 static enum local_verdict
 local_change_try(
     struct local_change *local, const struct change *change, struct why *why)
@@ -463,11 +460,11 @@ local_change_write(
 	return true;
 }
 
-/* The time limit for the whole process, which may hang, or wait for the lock of
- * one that hangs. */
+/* The time limit for the whole process, which may hang, or may wait for a lock
+ * that another hung process holds. */
 #define LIFETIME_S 300
 #define CHANGE_S   120
-#define LIST_S     8 /* short, because gaussha status waits for it */
+#define LIST_S     8 /* for "list"; short, because gaussha status waits */
 
 enum presence {
 	PRESENCE_READY,
@@ -499,7 +496,7 @@ read_request(const struct settings_request *request, const char *verbs,
 	       change_parse(request->change, &part->change, why);
 }
 
-/* The lock lasts until the process exits. */
+/* Locks this node's queue of changes until the process exits. */
 static bool
 lock_queue(const char *database, struct why *why)
 {
@@ -526,7 +523,7 @@ open_instance(const struct cib_database *of, struct instance *ret_instance)
 	return PRESENCE_READY;
 }
 
-/* A node whose Pacemaker is stopped counts as one that is off. */
+/* Finds the local instance. Without Pacemaker, the node counts as off. */
 static bool
 observe_instance(struct part *part, struct json *data, struct why *why)
 {
@@ -537,8 +534,8 @@ observe_instance(struct part *part, struct json *data, struct why *why)
 	database = cib_query_database(part->database, &cib, why);
 	if (database == NULL)
 		return strcmp(why->text, CIB_QUERY_STOPPED) == 0;
-	/* Refuse new settings during an upgrade: a value would have to suit
-	 * both releases, but only one is tested. */
+	/* Refuse new settings during an upgrade of openGauss: a value would
+	 * have to suit both versions, but only one of them can be tested. */
 	if (strcmp(part->verb, "try") == 0 && part->change.kind == CHANGE_SET &&
 	    cib_has_open_upgrade(&cib, part->database, why))
 		return false;
@@ -549,7 +546,7 @@ observe_instance(struct part *part, struct json *data, struct why *why)
 	return true;
 }
 
-/* Drops the items that have been edited in the file since they were queued. */
+/* Drops queued items whose setting or rule was edited after the queuing. */
 static void
 drop_superseded(const struct part *part, struct change *change)
 {
@@ -602,9 +599,10 @@ record_former_values(
 		    part->database, why.text);
 }
 
-/* Applies a queued change.  Returns true if it can leave the queue, which
- * includes a rejected one.  A file that the server rejects anyway gets the
- * change, because other nodes have accepted it. */
+/* Applies a queued change. Returns true if the change can be removed from the
+ * queue, which is also so if this node rejects it. If the server rejects the
+ * file even without the change, the change is written, because other nodes have
+ * accepted it. */
 static bool
 apply_queued(struct part *part, struct change *change, bool may_be_edited,
     struct why *why)
@@ -680,7 +678,7 @@ apply_queue(struct part *part, struct why *why)
 	return true;
 }
 
-/* Returns true if the node has the database's files. */
+/* Returns true if the node has the data; otherwise the reply says why not. */
 static bool
 add_presence(const struct part *part, struct json *data)
 {
@@ -852,7 +850,7 @@ list_settings(const struct local_change *local, struct json *data)
 	json_close(data, ']');
 }
 
-/* Collects the rules of local->before in local->after. */
+/* Copies the rules of local->before, without comments, to local->after. */
 static const char *
 collect_rules(struct local_change *local, bool only_shared)
 {

@@ -8,11 +8,17 @@
 
 #include "cli/remote/envelope.h"
 
-/* Applies the node's queue.  Then the verb "try" judges the change, and "apply"
- * checks that the files have it. */
+/*
+ * The remote command that applies a node's queued changes. With the verb "try"
+ * it then tests the new change, and with "apply" it checks that the files have
+ * it.
+ */
 extern const struct envelope_command settings_part_change;
 
-/* The verb "list" reports the node's settings and rules. */
+/*
+ * The remote command, with the verb "list", that reports a node's settings and
+ * rules.
+ */
 extern const struct envelope_command settings_part_list;
 
 #endif

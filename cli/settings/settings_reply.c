@@ -175,8 +175,8 @@ settings_reply_with_unit(
 }
 
 /*
- * The format of 0.6.0, in which the agent also asks for the queue to be
- * applied.
+ * Formats the request as GaussHA 0.6.0 does. The resource agent also uses this
+ * format, to have the queued changes applied.
  */
 
 static void
@@ -302,7 +302,10 @@ next_line(const char **output, const char *key, struct legacy_line *ret_line)
 	return false;
 }
 
-/* Leaves the text "" if there is no such line. */
+/*
+ * Finds the line with this key and name. Returns false and sets ret_line->text
+ * to "" if there is none.
+ */
 static bool
 find_line(const char *output, const char *key, const char *name,
     struct legacy_line *ret_line)
@@ -384,8 +387,10 @@ parse_change(char *output, int exit_status, struct json *data, struct why *why)
 	return has_succeeded(output, exit_status, why);
 }
 
-/* Parses a list of 0.6.0.  The rules of pg_hba.conf are its last lines, each
- * beginning with a tab. */
+/*
+ * Parses the reply of GaussHA 0.6.0 to "list". The rules of pg_hba.conf are its
+ * last lines, each beginning with a tab.
+ */
 static bool
 parse_list(char *output, int exit_status, struct json *data, struct why *why)
 {

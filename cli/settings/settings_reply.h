@@ -23,18 +23,18 @@ struct settings_request {
 /* A line of postgresql.conf, or of a file that it includes. */
 struct written_setting {
 	const struct written_setting *next;
-	const char *name; /* in lower case, as below */
+	const char *name; /* in lower case, like all names of settings here */
 	const char *value;
-	const char *included; /* that file, or "" */
-	bool is_shared;       /* it is compared between the nodes */
+	const char *included; /* the name of the included file, or "" */
+	bool is_shared;       /* the setting is compared between the nodes */
 };
 
 /* A setting of the running server. */
 struct shown_setting {
 	const struct shown_setting *next;
 	const char *name;
-	const char *value, *fallback; /* in effect, and the default */
-	const char *unit;             /* of both, such as "8kB" */
+	const char *value, *fallback; /* the value in effect, and the default */
+	const char *unit; /* the unit of both values, such as "8kB" */
 	const char *context;
 	bool has_value; /* false if GaussHA's session overrides it */
 	bool needs_restart;
@@ -48,22 +48,27 @@ struct settings_reply {
 	const struct written_setting *written;
 	const struct shown_setting *shown;
 
-	/* For a change. */
+	/* These members are set in the reply to a change. */
 	bool changes;
-	const char *previous_rule; /* for the same connections */
-	int64_t position;          /* hba_edit_position() */
+	/* An existing rule for the same connections. */
+	const char *previous_rule;
+	int64_t position; /* hba_edit_position() */
 	const char *rivals;
 
-	/* For a list.  0.6.0 reports only defaults and what is shared. */
+	/*
+	 * These members are set in the reply to "list". is_whole is false for
+	 * GaussHA 0.6.0, which reports only the defaults, and the settings and
+	 * rules that all nodes should share.
+	 */
 	bool is_whole;
-	const char *rules, *shared_rules; /* each ends with a newline */
+	const char *rules, *shared_rules; /* each rule ends with a newline */
 };
 
 extern const struct json_table settings_request_table, settings_reply_table;
 extern const struct envelope_legacy settings_change_legacy,
     settings_list_legacy;
 
-/* Stands for the reply of a node that has sent none. */
+/* An empty reply, used for a node that has sent none. */
 extern const struct settings_reply settings_reply_none;
 
 /* Adds a text from the files, with its special bytes escaped. */
@@ -73,7 +78,11 @@ void settings_reply_add_text(
 /* Unescapes the texts of a parsed reply in place.  Call it only once. */
 const struct settings_reply *settings_reply_decode(const void *data);
 
-/* These return NULL if there is none.  The last line of a name counts. */
+/*
+ * These find a setting in the reply's files or in its running server, and
+ * return NULL if there is none. If the files have several lines for it, the
+ * last one counts.
+ */
 const struct written_setting *settings_reply_written(
     const struct settings_reply *reply, const char *name);
 const struct shown_setting *settings_reply_shown(

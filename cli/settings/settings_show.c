@@ -68,7 +68,10 @@ print_queued_item(const char *node, enum change_kind kind,
 		    out, "  %s has yet to set it to '%s'", node, item->value);
 }
 
-/* name: "" for the rules. */
+/*
+ * Prints the node's queued changes of the setting "name", or of the rules of
+ * pg_hba.conf if name is "".
+ */
 static void
 print_queue(const struct settings_node *node, const char *name, FILE *out)
 {
@@ -163,8 +166,10 @@ settings_show_setting(const struct settings_nodes *nodes, const char *name,
 	char fallback[CONF_VALUE_MAX];
 	bool needs_restart = false;
 
-	/* Take the default and the unit from a node later than 0.6.0, which
-	 * does not report the unit. */
+	/*
+	 * Take the default and the unit from a node that is newer than GaussHA
+	 * 0.6.0, because 0.6.0 does not report the unit.
+	 */
 	for (unsigned i = 0; i < nodes->n; i++) {
 		const struct shown_setting *shown =
 		    settings_reply_shown(nodes->all[i].reply, name);

@@ -111,7 +111,10 @@ is_server(pid_t pid, struct adopt_server *ret_server)
 		return false;
 	ret_server->pid = pid;
 	name_owner(owner.uid, ret_server->owner);
-	/* Another user's process may have the id in a stale postmaster.pid. */
+	/*
+	 * If postmaster.pid is stale, its pid may belong to another user's
+	 * process, whose environment must not be used.
+	 */
 	ret_server->gausshome[0] = '\0';
 	if (process_is_of(&owner, pid))
 		read_gausshome(pid, ret_server->gausshome);

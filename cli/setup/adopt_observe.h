@@ -34,13 +34,15 @@ struct adopt_node {
 	bool has_keeper; /* gausshad runs there */
 	bool streams;
 	char application_name[64]; /* "" if it does not stream */
-	bool is_trusted;           /* pg_hba.conf trusts the owner there */
+	/* pg_hba.conf trusts the database's owner from that node. */
+	bool is_trusted;
 };
 
 /* Another tool that starts, stops or promotes the database. */
 struct adopt_manager {
 	const char *name;
-	const char *remedy; /* disables the tool, not the database */
+	/* A command that disables the tool, but keeps the database running. */
+	const char *remedy;
 };
 
 struct adopt_facts {
@@ -65,7 +67,8 @@ struct adopt_facts {
 	char others[SETTINGS_NODES_MAX][64];
 	struct check_cluster cluster;
 	struct cluster_tolerance tolerance;
-	bool has_watchdog; /* here, at least once softdog is loaded */
+	/* This host has a watchdog, or will have one once softdog is loaded. */
+	bool has_watchdog;
 	struct host_watchdog_verdict watchdog;
 	enum known removes_ipc;
 	/* Why a requested virtual address cannot be used, or "". */
@@ -83,9 +86,13 @@ struct adopt_facts {
 
 struct adopt_server {
 	pid_t pid;
-	char owner[ACCOUNT_NAME_MAX]; /* of datadir; a number if unnamed */
+	/* The owner of datadir; its uid if it has no name. */
+	char owner[ACCOUNT_NAME_MAX];
 	char datadir[PATH_MAX];
-	char gausshome[PATH_MAX]; /* from its environment, or ours, or "" */
+	/*
+	 * From the server's environment, otherwise from this process's, or "".
+	 */
+	char gausshome[PATH_MAX];
 };
 
 /* Finds the servers that run in datadir, or all if it is "".  Returns their
@@ -115,13 +122,17 @@ const struct adopt_server *decide_server(const struct adopt_server *servers,
  * database.  Two managers of one database would work against each other.
  */
 
-/* Looks for running processes, then in the owner's crontab.  Returns the number
- * of managers found. */
+/*
+ * Finds such tools among the running processes and in the owner's crontab.
+ * Returns their number.
+ */
 unsigned adopt_managers_find(
     const char *owner, struct adopt_manager ret_managers[ADOPT_MANAGERS_MAX]);
 
-/* Returns true if a line that is not a comment starts the database or its
- * manager. */
+/*
+ * Returns true if a line of this crontab, other than a comment, starts the
+ * database or a tool that manages it.
+ */
 bool adopt_managers_is_in_crontab(const char *text);
 
 /* Returns false and sets *why if the database or the cluster cannot be
@@ -131,8 +142,8 @@ bool adopt_observe(const struct adopt_server *server,
 
 /*
  * Sets vip_error if one of these addresses ("10.0.0.100/24 10.1.0.100/24")
- * belongs to a node or another machine, or to no local network.  Needs the
- * facts about nodes and cluster.
+ * belongs to a node or another machine, or to no local network. The facts about
+ * the nodes and the cluster must be filled in already.
  */
 void adopt_observe_vips(const char *vips, struct adopt_facts *facts);
 

@@ -47,9 +47,15 @@ archive_kind(const char *bytes, size_t n)
 
 #define BLANKS " \t"
 
-/* The other components, OM and CM, are .tar.gz files. */
+/*
+ * The suffix of the nested archive with the server. The other components, OM
+ * and CM, are .tar.gz files.
+ */
 #define INNER_END ".tar.bz2"
-/* The server in the archive of openGauss Lite is a tar file with gzip. */
+/*
+ * The prefix of the nested archive in openGauss Lite, which is a tar file with
+ * gzip.
+ */
 #define LITE_BEGIN "openGauss-"
 #define LITE_END   ".bin"
 
@@ -82,7 +88,10 @@ add_member(const char *name, struct archive_listing *listing)
 	}
 	listing->has_scripts |= strcmp(name, ARCHIVE_SCRIPTS) == 0 ||
 				ends_with(name, "/" ARCHIVE_SCRIPTS);
-	/* tar would take a name that begins with "-" for an option. */
+	/*
+	 * Skip a name that begins with "-", because tar would parse it as an
+	 * option.
+	 */
 	if (listing->inner[0] != '\0' || name[0] == '-' ||
 	    (!ends_with(name, INNER_END) && !is_lite(name)))
 		return;
@@ -90,7 +99,10 @@ add_member(const char *name, struct archive_listing *listing)
 	listing->inner_is_gzip = is_lite(name);
 }
 
-/* A line has the mode, the owner, the size, the date, the time and the name. */
+/*
+ * Parses a line of tar -tv, which has the mode, owner, size, date, time and
+ * name.
+ */
 static void
 read_line(const char *line, struct archive_listing *listing)
 {
@@ -147,8 +159,10 @@ archive_program_machine(const char *bytes, size_t n)
 #define MB          (1024 * 1024)
 /* Space for file system overhead and for the first log files. */
 #define SPARE_MB 64
-/* A copy takes at most this fraction of the free space, because the archive may
- * be unpacked on the same disk. */
+/*
+ * The private copy of an archive may use at most 1/COPY_SHARE of the free
+ * space, because the archive may be unpacked on the same disk.
+ */
 #define COPY_SHARE 8
 
 /* The user that reads archives, and the ids to use if that account does not
@@ -276,7 +290,10 @@ find_server(int fd, const char *path, struct archive *archive,
 	    path);
 }
 
-/* Returns a read-only descriptor with a position of its own, or -1. */
+/*
+ * Opens the file of fd again, so that the new read-only descriptor has its own
+ * file offset. Returns -1 on failure.
+ */
 static int
 open_again(int fd)
 {
@@ -287,9 +304,9 @@ open_again(int fd)
 }
 
 /*
- * Returns the processor of the archive's programs, or NULL. Opens the file
- * again, because tar's decompressor may outlive a tar that ends early, and
- * would move the position of fd.
+ * Returns the processor for which the archive's programs were built, or NULL.
+ * Opens the file again, because tar's decompressor may outlive a tar that ends
+ * early, and would then move the file offset of fd.
  */
 static const char *
 find_machine(int fd, const struct archive *archive,
@@ -340,7 +357,10 @@ is_intact(int fd, const char *path, const char *sha256,
 	    path, sum);
 }
 
-/* Returns a read-only descriptor of a copy without a name, or -1. */
+/*
+ * Copies the file into an unlinked file in the directory. Returns a read-only
+ * descriptor of the copy, or -1.
+ */
 static int
 copy_into(const char *directory, int fd, off_t size)
 {
@@ -365,7 +385,10 @@ copy_into(const char *directory, int fd, off_t size)
 	return result;
 }
 
-/* Returns a descriptor of the content that only root can change, or -1. */
+/*
+ * Returns a descriptor of the archive, or of a copy of it, whose content only
+ * root can change; or -1.
+ */
 static int
 protect_content(int fd, const char *path, struct why *why)
 {

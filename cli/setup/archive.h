@@ -12,8 +12,8 @@
 struct why;
 
 /*
- * archive_kind() finds how an archive is compressed.  tar itself does so only
- * for a file that it opens, not for its standard input.  Pure.
+ * How many bytes archive_kind() needs to detect an archive's compression. tar
+ * detects it only for a file that it opens itself, not for its standard input.
  */
 
 #define ARCHIVE_KIND_BYTES 6
@@ -32,11 +32,13 @@ const char *archive_kind(const char *bytes, size_t n);
 #define ARCHIVE_SCRIPTS    "upgrade_sql.tar.gz"
 
 struct archive_listing {
-	bool has_server;  /* ARCHIVE_PROGRAM, at the top */
-	bool has_dot;     /* its name begins with "./" */
+	bool has_server;  /* the archive has ARCHIVE_PROGRAM at its top level */
+	bool has_dot;     /* that member's name begins with "./" */
 	bool has_scripts; /* ARCHIVE_SCRIPTS, in any directory */
-	/* The archive of the server in an archive of all components or of Lite,
-	 * or "". */
+	/*
+	 * The member that is itself an archive and contains the server, as in
+	 * openGauss's "all" and Lite packages; or "".
+	 */
 	char inner[ARCHIVE_MEMBER_MAX];
 	bool inner_is_gzip; /* otherwise bzip2 */
 	uint64_t bytes;     /* size of all files */
@@ -58,18 +60,20 @@ struct archive {
 	/* A descriptor of the checked content, positioned at its beginning.
 	 * Only root can change that content. */
 	int fd;
-	const char *unzip; /* tar's option for its compression, or "" */
-	/* The archive in it that has the server, or "". */
+	/* Tar's option for the archive's compression, or "". */
+	const char *unzip;
+	/* The nested archive that contains the server, or "". */
 	char inner[ARCHIVE_MEMBER_MAX];
 	bool inner_is_gzip; /* otherwise bzip2 */
-	bool has_scripts;   /* those for an upgrade of the catalog */
+	/* The archive has the SQL scripts that upgrade the system catalog. */
+	bool has_scripts;
 };
 
 /*
  * Copies the archive, and reads the copy as an unprivileged user. Returns false
- * and sets *why if everybody can write to it, or if it is damaged, has another
- * checksum than sha256 (unless that is ""), has no server or one for another
- * processor, or does not fit on the disk with this directory.
+ * and sets *why if every user can write to the archive, or if it is damaged,
+ * has another checksum than sha256 (unless that is ""), has no server or one
+ * for another processor, or would not fit on the disk of "directory".
  */
 bool archive_check(const char *path, const char *sha256, const char *directory,
     struct archive *ret_archive, struct why *why);

@@ -119,8 +119,10 @@ await_read_state(enum plan_await what, const struct status_database *database,
 }
 
 #define PRIMARY_MS 60000
-/* How long to wait for the standbys since the last progress of a copy.  A copy
- * that takes longer continues without gaussha. */
+/*
+ * How long to wait for the standbys after their rebuild has last made progress.
+ * After a timeout the rebuild continues without this command.
+ */
 #define STANDBYS_MS 300000
 
 static void
@@ -175,16 +177,21 @@ poll_database(void *context, struct why *why)
 	if (now->is_reached)
 		return (struct driver_step){ .verdict = DRIVER_DONE };
 	*why = now->missing;
-	/* The keeper's own reason would sound like a fault, although this state
-	 * is normal here. */
+	/*
+	 * Replace the keeper's explanation, which would sound like a fault
+	 * although this state is normal here.
+	 */
 	if (now->is_settling)
 		why_set(why, "waiting until a standby is ready to take over");
 	/* Cut off the percentage after the comma, because the progress bar
 	 * shows it. */
 	if (now->percent > 0 && progress_is_live())
 		why->text[strcspn(why->text, ",")] = '\0';
-	/* Print the text if there is no progress line, or if it asks for a
-	 * repair: that may be too long for the line. */
+	/*
+	 * Print the text as a line of its own if there is no live progress
+	 * line, or if the text suggests a repair, which may be too long for the
+	 * progress line.
+	 */
 	if (strcmp(wait->printed.text, why->text) != 0 &&
 	    (!progress_is_live() || now->needs_repair))
 		print_progress(why->text);

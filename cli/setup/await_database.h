@@ -26,13 +26,16 @@ struct awaited_state {
 	/* A node whose database does not run, or "".  Pacemaker may have stored
 	 * the reason. */
 	char stopped[64];
-	/* All nodes are healthy, and only a takeover is not possible yet. */
+	/* All nodes are healthy, but no standby could take over yet. */
 	bool is_settling;
 	bool needs_repair; /* waiting may not help */
-	int percent;       /* of the copy that is under way, or 0 */
+	int percent;       /* progress of a standby's running rebuild, or 0 */
 };
 
-/* database: NULL if the keeper does not know it yet. */
+/*
+ * Finds out whether the database has reached the awaited state. database is
+ * NULL if the keeper does not know it yet.
+ */
 void await_read_state(enum plan_await what,
     const struct status_database *database, struct awaited_state *ret_state);
 
@@ -41,18 +44,27 @@ void await_read_state(enum plan_await what,
 bool await_is_healthy(
     const struct status_node *node, struct awaited_state *state);
 
-/* Returns true if gaussha check would not warn about the next failure. */
+/*
+ * Returns true if there is a primary, and a standby could take over if it
+ * failed now.
+ */
 bool await_is_safe(
     const struct status_database *database, struct awaited_state *state);
 
-/* Returns false and sets *why after a timeout. */
+/*
+ * Waits until the named database has reached this state. Returns false and sets
+ * *why after a timeout.
+ */
 bool await_database(const char *name, enum plan_await what, struct why *why);
 
 /* Like await_read_state(), for the caller's own condition. */
 typedef void await_reader(const void *context,
     const struct status_database *database, struct awaited_state *ret_state);
 
-/* The timeout starts again whenever a copy makes progress. */
+/*
+ * Like await_database(), but waits up to ms for the condition that reader()
+ * tests. The timeout restarts whenever the rebuild of a standby makes progress.
+ */
 bool await_database_until(const char *name, await_reader *reader,
     const void *context, int64_t ms, struct why *why);
 

@@ -17,26 +17,36 @@ struct cluster_node {
 	char addresses[CLUSTER_LINKS_MAX][64]; /* one in each network */
 };
 
-/* What create and adopt know about the tolerance.  A number is 0 if there is
- * none. */
+/*
+ * The cluster's tolerance for stalls, as gaussha create and adopt know it. A
+ * number is 0 if there is none.
+ */
 struct cluster_tolerance {
 	unsigned option_s;  /* --tolerate */
-	unsigned present_s; /* of an existing cluster */
+	unsigned present_s; /* the tolerance of the existing cluster */
 	bool has_cluster, is_virtual;
 	bool is_incomplete; /* some timeout does not fit present_s */
 };
 
-/* Returns the option, the cluster's value, or the default for a new cluster. */
+/*
+ * Returns the tolerance to use: that of --tolerate, otherwise that of the
+ * existing cluster, otherwise the default for a new cluster.
+ */
 unsigned cluster_steps_tolerance_s(const struct cluster_tolerance *tolerance);
 
-/* Returns the end of a sentence that says why a new cluster gets its
- * tolerance. */
+/*
+ * Returns the explanation of where a new cluster's tolerance comes from, worded
+ * as the end of a sentence.
+ */
 const char *cluster_steps_origin(const struct cluster_tolerance *tolerance);
 
 /* Adds "totem" and its timers to the last step. */
 void cluster_steps_totem(unsigned tolerance_s, struct plan *plan);
 
-/* Adds gaussha tolerate, which needs a database that serves. */
+/*
+ * Adds the step gaussha tolerate. It can run only once the database serves
+ * clients.
+ */
 void cluster_steps_tolerate(unsigned tolerance_s, struct plan *plan);
 
 /* Adds "pcs host auth". */
@@ -61,17 +71,25 @@ void cluster_steps_spread(struct plan *plan);
 /* Adds the step that removes a node from Pacemaker's configuration. */
 void cluster_steps_forget(const char *node, struct plan *plan);
 
-/* Begins the step that creates the database.  The caller adds further
- * parameters, then PLAN_STEP_OPERATIONS and meta attributes. */
+/*
+ * Begins the step that creates the database's resource. The caller adds further
+ * parameters, then PLAN_STEP_OPERATIONS and meta attributes.
+ */
 void cluster_steps_database(struct plan *plan, const char *name,
     const char *datadir, const char *gausshome);
 
-/* Creates an address ("10.0.0.100/24").  It is disabled: without constraints it
- * could start on a standby's node. */
+/*
+ * Adds the step that creates a virtual IP ("10.0.0.100/24"). The resource is
+ * created disabled, because without constraints it could start on a standby's
+ * node.
+ */
 void cluster_steps_address(
     struct plan *plan, const char *name, const char *vip);
 
-/* Ties the address to the primary. option: of the colocation, or "". */
+/*
+ * Adds the colocation and the order that tie the virtual IP to the primary.
+ * option is an option for the colocation, or "".
+ */
 void cluster_steps_bind(
     struct plan *plan, const char *name, const char *clone, const char *option);
 

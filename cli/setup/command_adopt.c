@@ -30,7 +30,9 @@
 #include "gauss/settings/conf_file.h"
 #include "lib/phrase.h"
 
-/* The first release with the agent's parameter "release". */
+/*
+ * The first GaussHA version whose resource agent has the parameter "release".
+ */
 #define RELEASE_SINCE "0.2.0"
 #define RELEASE_MS    10000
 
@@ -71,9 +73,11 @@ is_bound(const struct cib_bond *bond, const struct cib_database *database)
 	       strcmp(bond->with, database->name) == 0;
 }
 
-/* Plans the steps that keep the virtual addresses on their nodes, so that
- * clients stay connected.  The constraints of an address must be removed first:
- * with them, it would stop with the database. */
+/*
+ * Plans the steps that keep the virtual IPs on their nodes, so that clients
+ * stay connected. The constraints of a virtual IP must be removed first, or it
+ * would stop when the database's resource does.
+ */
 static void
 plan_addresses(const struct cib *cib, const struct cib_database *database,
     struct plan *plan)
@@ -109,8 +113,10 @@ plan_release(const struct cib *cib, const struct cib_database *database,
 	    database->clone[0] == '\0' ? database->name : database->clone);
 }
 
-/* Returns true if the keeper answers, and has never heard of the database: no
- * node could start it. */
+/*
+ * Returns true if the keeper answers but does not know the database, which
+ * means that no node was able to start it.
+ */
 static bool
 is_unknown(const char *name)
 {
@@ -125,9 +131,11 @@ is_unknown(const char *name)
 	return is;
 }
 
-/* Returns false and sets *why if the database cannot be released, because a
- * node has an agent without the parameter "release": that agent would stop the
- * database. */
+/*
+ * Returns false and sets *why if the database cannot be taken out of the
+ * cluster's control, because a node's resource agent is too old for the
+ * parameter "release" and would stop the database.
+ */
 static bool
 can_release(const struct cib_database *database, struct why *why)
 {
@@ -180,9 +188,12 @@ is_resource(const struct cib *cib, const char *name)
 	return false;
 }
 
-/* Returns true if the operand may name this database, whose resource is
- * deleted.  The keepers do not know its directory, so any path matches if the
- * record still has a primary, which only an unfinished command leaves. */
+/*
+ * Returns true if the operand may name this database, whose resource is
+ * deleted. The keepers do not know its data directory. So any path matches as
+ * long as their record still has a primary, which is so only after an
+ * unfinished gaussha adopt --undo.
+ */
 static bool
 is_meant(const struct status_database *database, const char *operand)
 {
@@ -231,9 +242,12 @@ struct resource_release {
 	struct plan plan;
 };
 
-/* Detects settings of GaussHA that remain in postgresql.conf: its archive
- * command, and a WAL limit.  The keeper's limits are 1 kB short of a whole MB;
- * so is openGauss's default, which is excluded. */
+/*
+ * Detects settings of GaussHA that remain in postgresql.conf: its archive
+ * command, and a WAL limit. A limit that the keeper has set is recognised by
+ * being 1 kB short of a whole MB. openGauss's default has that property too,
+ * and is excluded.
+ */
 static void
 observe_settings(struct resource_release *it)
 {
@@ -347,7 +361,10 @@ act_release(void *state, const struct driver_step *step, struct why *why)
 	return true;
 }
 
-/* How long to wait for the first acknowledged commit after the last command. */
+/*
+ * How long to wait, after the plan's last step, until the primary acknowledges
+ * commits.
+ */
 #define TAKEOVER_MS 60000
 
 #define UNFINISHED INTERRUPT_REPEAT ", or gaussha adopt --undo to go back"
@@ -408,8 +425,10 @@ is_other_primary(const struct status_node *primary, int64_t self)
 	return primary != NULL && !primary->has_grant && primary->id != self;
 }
 
-/* Done once the keeper reports that commits are acknowledged, or that another
- * node has been promoted since an interrupted command. */
+/*
+ * Returns DRIVER_DONE once the keeper reports that commits are acknowledged, or
+ * that another node has been promoted since an interrupted gaussha adopt.
+ */
 static struct driver_step
 poll_takeover(void *name, struct why *why)
 {
@@ -506,8 +525,10 @@ summarise_takeover(const struct adopt_run *it, struct summary *summary)
 	summary_add(summary, "Undo", "gaussha adopt --undo");
 }
 
-/* Prints the findings and the plan.  A plan is shown in spite of faults,
- * because its first commands may solve them. */
+/*
+ * Prints the findings and the plan. The plan is shown even if there are faults,
+ * because its first commands may repair them.
+ */
 static bool
 describe_takeover(void *state, const struct driver_attempt *attempt,
     const struct driver_step *step, struct driver_question *question,

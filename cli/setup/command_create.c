@@ -155,8 +155,10 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 		step.advice = INTERRUPT_UNCHANGED;
 		return step;
 	}
-	/* If pcs was not authorised, the first step has authorised it, so the
-	 * other nodes can be examined now. */
+	/*
+	 * If pcs was not authorised on the other nodes, the plan's first step
+	 * has just done that, so those nodes can be examined now.
+	 */
 	if (!it->facts.is_authorised && attempt->last.action == RUN_STEP &&
 	    ndone == 1)
 		return plan_act(EXAMINE_PEERS, ndone);

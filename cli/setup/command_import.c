@@ -113,7 +113,10 @@ plan_of_file(struct import *it, struct why *why)
 {
 	const char *path = it->arguments->operand;
 	struct node_conf *conf = &it->conf;
-	/* Two bytes of UTF-16 can become three of UTF-8. */
+	/*
+	 * text is larger than bytes, because two bytes of UTF-16 can become
+	 * three of UTF-8.
+	 */
 	static char bytes[FILE_MAX], text[FILE_MAX * 2];
 	size_t n;
 
@@ -150,10 +153,12 @@ find_resource(const struct cib *cib, const char *datadir)
 	return NULL;
 }
 
-/* Returns true and sets *ret_why if a primary runs in datadir, or a standby
- * that follows one.  Unless the cluster manages it, such a database must
- * be adopted, not imported: Pacemaker would demote a running primary that has
- * no promotion score yet. */
+/*
+ * Returns true and sets *ret_why if a primary runs in datadir, or a standby
+ * that follows one. Unless the cluster already manages such a database, it
+ * needs gaussha adopt instead of import, because Pacemaker would demote a
+ * running primary that has no promotion score yet.
+ */
 static bool
 is_in_use(const char *datadir, struct why *ret_why)
 {

@@ -31,7 +31,8 @@ struct preparation {
 	struct prepare_options options;
 	char password[PASSWORD_MAX]; /* "" until it is read */
 	struct plan plan;
-	unsigned nunpacking; /* the result of decide_prepare_plan() */
+	/* Number of steps up to the archive's unpacking, or 0. */
+	unsigned nunpacking;
 };
 
 static bool
@@ -111,7 +112,10 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 				       : plan_last_act(CONCLUDE);
 }
 
-/* Reads the password if the plan needs it.  There is no confirmation. */
+/*
+ * Reads the password of hacluster if the plan needs it. gaussha prepare asks
+ * for no confirmation.
+ */
 static bool
 describe(void *state, const struct driver_attempt *attempt,
     const struct driver_step *step, struct driver_question *question,
@@ -129,7 +133,10 @@ describe(void *state, const struct driver_attempt *attempt,
 	return password_supply(&it->plan, "hacluster:", it->password, why);
 }
 
-/* Removes the unpacked files if their programs do not start. */
+/*
+ * Tests whether the unpacked programs of openGauss start, and removes the
+ * unpacked files if they do not.
+ */
 static bool
 try_unpacked(
     const struct prepare_facts *facts, const char *path, struct why *why)
@@ -155,7 +162,10 @@ try_unpacked(
 	    path);
 }
 
-/* Prints what is left for the administrator, and fails if that is a fault. */
+/*
+ * Prints the findings that remain for the administrator. Returns false if one
+ * of them is a fault.
+ */
 static bool
 conclude(struct preparation *it, struct why *why)
 {
@@ -171,8 +181,10 @@ conclude(struct preparation *it, struct why *why)
 	if (it->options.path[0] != '\0' && it->nunpacking == 0)
 		findings_add(&findings, SEVERITY_NOTE, "database",
 		    "the archive was not used, because openGauss is installed: in a cluster, use gaussha upgrade; on a new server, first move openGauss's directory away");
-	/* Observe the watchdogs again, because only a device proves that
-	 * softdog was loaded. */
+	/*
+	 * Observe the watchdogs again, because only a new device proves that
+	 * softdog was loaded.
+	 */
 	watchdog_observe_host(&facts->watchdog);
 	decide_check_watchdog_of_host(&facts->watchdog, "watchdog", &findings);
 	findings_print(&findings, stdout);

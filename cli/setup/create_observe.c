@@ -165,7 +165,10 @@ create_observe_remote_directories(
 #define USUAL_DATADIRS "/var/lib/opengauss/"
 #define PCSD_PORT      2224
 #define PCSD_MS        2000
-/* A firewall may drop the packets, so not every port answers. */
+/*
+ * Timeout for probing the other nodes' ports. A firewall may drop the packets,
+ * so not every port answers.
+ */
 #define PORTS_MS 1000
 
 #define STORED_CIB_DIRECTORY "/var/lib/pacemaker/cib"
@@ -225,9 +228,11 @@ observe_corosync_conf(struct create_facts *facts)
 	host_observe_boot_units(facts->enabled);
 }
 
-/* Reads the CIB from its file if Pacemaker is stopped.  Otherwise a stopped
+/*
+ * Reads the CIB from its file if Pacemaker is stopped. Otherwise a stopped
  * cluster would seem to have no database yet, and the plan would start this
- * node's as a primary. */
+ * node's database as a primary.
+ */
 static void
 read_stored_cib(struct create_facts *facts)
 {
@@ -304,8 +309,10 @@ observe_ports(struct create_facts *facts)
 			facts->busy_port = facts->adopt.instance.port + i;
 }
 
-/* Looks for a database, or another program, on the nodes that are to copy the
- * local one. */
+/*
+ * Checks whether the database's ports are in use on the nodes that are to
+ * become standbys.
+ */
 static void
 observe_remote_ports(struct create_facts *facts)
 {
@@ -443,8 +450,11 @@ is_release_2_0(const struct plan_host *local, const char *owner)
 	       strncmp(name, "2.0.", 4) == 0;
 }
 
-/* Returns the user that must own the data, or 0 for any.  The default directory
- * is checked, because it could be a link to another user's database. */
+/*
+ * Returns the user that must own the data directory, or 0 for any user. The
+ * owner matters only for the default directory, which could be a link to
+ * another user's database.
+ */
 static uid_t
 expected_owner(const struct arguments *arguments)
 {
@@ -495,7 +505,10 @@ observe_data(const struct arguments *arguments, struct create_facts *facts)
 		&facts->unusable) == OCF_SUCCESS)
 		facts->unusable = local.unsupported;
 	memcpy(facts->owner, instance->owner, sizeof(facts->owner));
-	/* The default name of a standby for which none is configured. */
+	/*
+	 * "walreceiver" is only openGauss's default, so treat the name as not
+	 * configured.
+	 */
 	if (strcmp(instance->application_name, "walreceiver") == 0)
 		instance->application_name[0] = '\0';
 	find_earlier_attempt(arguments->port, facts);
@@ -503,8 +516,11 @@ observe_data(const struct arguments *arguments, struct create_facts *facts)
 	observe_settings(facts);
 }
 
-/* Tests the login shell, because the administrator also needs PATH and
- * GAUSSHOME from its profile. */
+/*
+ * Checks that the owner's login shell finds openGauss's programs. The login
+ * shell is tested, because the administrator also needs PATH and GAUSSHOME from
+ * its profile.
+ */
 static void
 observe_programs(struct create_facts *facts)
 {
@@ -514,8 +530,10 @@ observe_programs(struct create_facts *facts)
 	struct why why;
 
 	facts->has_programs = tool_run(argv, &tool, &why);
-	/* Skip the trial for an existing resource, whose programs gaussha check
-	 * tries. */
+	/*
+	 * Skip the trial start if the resource exists, because gaussha check
+	 * tests its programs.
+	 */
 	if (facts->has_programs &&
 	    decide_resources_find(&facts->adopt) == NULL &&
 	    fitness_try_start(
@@ -547,7 +565,10 @@ observe_standbys(struct create_facts *facts)
 	memcpy(adopt->nodes, seen.nodes, sizeof(adopt->nodes));
 }
 
-/* The resources use the node names from the command line. */
+/*
+ * Copies the node names from the command line into the facts from which the
+ * resources are planned.
+ */
 static void
 name_nodes(struct create_facts *facts)
 {

@@ -19,15 +19,18 @@
 struct arguments;
 
 enum create_data {
-	CREATE_DATA_NONE,    /* gs_initdb creates it */
-	CREATE_DATA_STOPPED, /* a server must be started */
+	CREATE_DATA_NONE, /* there is no data yet; gs_initdb must create it */
+	/* The data exists, but its server must be started. */
+	CREATE_DATA_STOPPED,
 	CREATE_DATA_SERVES,
 };
 
-/* gs_initdb works in the subdirectory CREATE_UNFINISHED, because the data
- * directory may be a mount point.  When it has succeeded, that is renamed to
- * CREATE_FINISHED, and its files are moved up.  So the names show how far an
- * interrupted command got. */
+/*
+ * gs_initdb works in the subdirectory CREATE_UNFINISHED, because the data
+ * directory may be a mount point. When gs_initdb has succeeded, the
+ * subdirectory is renamed to CREATE_FINISHED, and its files are moved up. So
+ * the name shows how far an interrupted gaussha create got.
+ */
 #define CREATE_UNFINISHED "gaussha.new"
 #define CREATE_FINISHED   "gaussha.made"
 
@@ -35,16 +38,21 @@ enum create_data {
 struct create_directory {
 	char unmounted[PATH_MAX]; /* an unmounted mount point above it, or "" */
 	char stray[NAME_MAX + 1]; /* a file that is in the way, or "" */
-	bool is_placeholder;      /* see NO_DATA_PLACEHOLDER_FILES */
-	bool is_finished;         /* CREATE_FINISHED exists */
-	bool has_leftover;        /* CREATE_UNFINISHED exists */
+	/*
+	 * It has only the files that the resource agent writes into an empty
+	 * directory: NO_DATA_PLACEHOLDER_FILES.
+	 */
+	bool is_placeholder;
+	bool is_finished;  /* CREATE_FINISHED exists */
+	bool has_leftover; /* CREATE_UNFINISHED exists */
 	enum content leftover;
-	bool runs_initdb; /* only determined for a leftover */
+	/* gs_initdb is still running; checked only if has_leftover is set. */
+	bool runs_initdb;
 };
 
 /* Another node's files. */
 struct create_peer {
-	enum content content; /* of the data directory */
+	enum content content; /* what the node's data directory contains */
 	bool lacks_cluster;   /* it has no corosync.conf */
 	struct why silence;   /* why pcsd did not answer, or "" */
 };
@@ -52,13 +60,13 @@ struct create_peer {
 /* A host's properties, as reported by its pcsd. */
 struct create_pcsd {
 	char hostname[64]; /* without the domain; "" if unknown */
-	int64_t ahead_s;   /* its clock, compared with the local one */
+	int64_t ahead_s;   /* seconds by which its clock is ahead of ours */
 };
 
 struct create_facts {
 	char hostname[64]; /* without the domain */
 	unsigned nnodes;
-	/* the local one is the first */
+	/* nodes[0] is the local node */
 	struct cluster_node nodes[OPERANDS_MAX];
 	/* Why an operand is not a node with an address, or "". */
 	struct why problems[OPERANDS_MAX];
@@ -66,22 +74,34 @@ struct create_facts {
 	bool names_nodes; /* the command line lists the nodes */
 	bool is_debian, has_pcs;
 	struct check_version programs[PROGRAMS_COUNT];
-	bool is_authorised;            /* pcs can configure all nodes */
-	bool lacks_pcsd[OPERANDS_MAX]; /* does not accept connections */
+	bool is_authorised; /* pcs can configure all nodes */
+	/* The node's pcsd does not accept connections. */
+	bool lacks_pcsd[OPERANDS_MAX];
 	struct create_pcsd pcsd[OPERANDS_MAX];
 	/* SELinux confines the daemons: see plan_host.h. */
 	bool is_confined;
 	/* About the cluster in the local corosync.conf, if there is one. */
 	bool has_cluster, is_other_cluster, has_device, is_online;
 	bool runs_corosync;
-	bool hides_resources; /* neither Pacemaker nor its file can be read */
-	/* Of the quorum device; "" unless its model is gateway. */
+	/*
+	 * Neither Pacemaker nor its cib.xml can be read, so the resources are
+	 * unknown.
+	 */
+	bool hides_resources;
+	/*
+	 * The quorum device's address and relay; "" unless its model is
+	 * gateway.
+	 */
 	char device_gateway[SETTINGS_VALUE_MAX], device_relay[16];
-	enum known enabled[UNITS_COUNT]; /* at boot, on this node */
-	bool has_example;                /* see plan_host.h */
+	/* Whether this node starts each unit at boot. */
+	enum known enabled[UNITS_COUNT];
+	bool has_example; /* see plan_host.h */
 	char gateway[64]; /* gateway of the default route, or "" */
-	/* The virtual addresses. One that was typed without a prefix length has
-	 * that of its interface, if there is one. */
+	/*
+	 * The virtual IPs, with prefix lengths. An address that was typed
+	 * without one gets that of its network interface, if there is such an
+	 * interface.
+	 */
 	char client_networks[2 * ARGUMENTS_VIP_MAX];
 	char owner[64];    /* owner of the database */
 	bool has_programs; /* gs_initdb is in the owner's PATH */
@@ -97,12 +117,16 @@ struct create_facts {
 	bool is_local;   /* listen_addresses has only loopback addresses */
 	bool lacks_senders; /* max_wal_senders is too low for the nodes */
 	bool names_peers;   /* postgresql.conf has replconninfo */
-	unsigned busy_port; /* used by another program; 0 if free */
+	/* A port of the database that another program uses, or 0. */
+	unsigned busy_port;
 	/* A port of the database that is in use on another node, or 0. */
 	unsigned busy_remote_ports[OPERANDS_MAX];
 	struct why unusable; /* why the data cannot be used, or "" */
-	/* A serving database of another user, if no directory was named and the
-	 * owner has none that serves.  Otherwise its datadir is "". */
+	/*
+	 * A running database of another user. It is set only if no directory
+	 * was named and the usual owner runs no database; otherwise its datadir
+	 * is "".
+	 */
 	struct adopt_server stranger;
 	/* facts about the database and its resources */
 	struct adopt_facts adopt;
@@ -117,7 +141,10 @@ struct create_facts {
  * place. */
 bool create_directory_has_data(const char *datadir);
 
-/* For a directory without a database.  fstab is the path of that file. */
+/*
+ * Examines a data directory that has no database. fstab is the path of the file
+ * /etc/fstab.
+ */
 void create_observe_directory(const char *datadir, const char *owner,
     const char *fstab, struct create_directory *ret_directory);
 

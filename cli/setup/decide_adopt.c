@@ -128,8 +128,10 @@ check_socket(const struct adopt_facts *facts, struct findings *findings)
 		    ->severity = SEVERITY_WARNING;
 }
 
-/* This is only a warning, because the remedy needs a restart, which gaussha
- * restart can do later without a long outage. */
+/*
+ * Reports enable_thread_pool=off. It is only a warning, because the remedy
+ * needs a restart, which gaussha restart can do later without a long outage.
+ */
 static void
 check_thread_pool(const struct adopt_facts *facts, struct findings *findings)
 {

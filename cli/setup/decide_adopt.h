@@ -8,7 +8,10 @@
 
 #include "cli/setup/decide_resources.h"
 
-/* A finding of SEVERITY_FAULT prevents the takeover; a warning does not. */
+/*
+ * Checks whether the cluster can take over the database. A finding of
+ * SEVERITY_FAULT prevents that; a warning does not.
+ */
 void decide_adopt(const struct adopt_facts *facts,
     const struct resource_options *options, struct findings *findings);
 
@@ -19,8 +22,11 @@ void decide_adopt(const struct adopt_facts *facts,
 void decide_adopt_plan(const struct adopt_facts *facts,
     const struct resource_options *options, struct plan *ret_plan);
 
-/* Replaces decide_adopt() for --apply if the resource exists: an interrupted
- * command is then finished, on any node.  local_access may be NULL. */
+/*
+ * Used instead of decide_adopt() if --apply is given and the resource exists
+ * already. The command then finishes an interrupted gaussha adopt, and may run
+ * on any node. local_access may be NULL.
+ */
 void decide_adopt_rest(const struct adopt_facts *facts,
     const struct resource_options *options, const char *local_access,
     struct findings *findings);

@@ -20,8 +20,10 @@ static const char nodes[] = "nodes";
 static const char cluster[] = "cluster";
 static const char database[] = "database";
 
-/* Clocks that differ by this much are a fault.  It exceeds the time that pcs
- * needs to query all nodes. */
+/*
+ * A difference of this much between the nodes' clocks is a fault. The limit is
+ * longer than pcs needs to query all nodes.
+ */
 #define CLOCKS_APART_S 30
 
 static void
@@ -131,7 +133,10 @@ decide_create_peers(const struct create_facts *facts, struct findings *findings)
 	}
 }
 
-/* Advises to destroy the cluster only if it certainly has no database. */
+/*
+ * Reports that this node already belongs to another cluster. The remedy is to
+ * destroy that cluster only if it certainly has no database.
+ */
 static void
 check_other_cluster(
     const struct check_cluster *other, struct findings *findings)
@@ -308,7 +313,10 @@ check_database(const struct create_facts *facts, struct findings *findings)
 		    "gaussha adopt");
 }
 
-/* A new database admits only the clients in the networks of its addresses. */
+/*
+ * Warns if clients could not log in to a new database, which admits only those
+ * in the networks of its virtual IPs.
+ */
 static void
 check_clients(const struct create_facts *facts, struct findings *findings)
 {
@@ -396,9 +404,11 @@ lacks_cluster_somewhere(const struct create_facts *facts)
 	return false;
 }
 
-/* Returns the gateway for gaussha quorum enable, or NULL if that command is not
- * needed.  It may be needed although corosync.conf has the device, because an
- * earlier run may have failed after changing that file. */
+/*
+ * Returns the gateway for gaussha quorum enable, or NULL if that command is not
+ * needed. It may be needed even if corosync.conf has the quorum device, because
+ * an earlier run may have failed after changing that file.
+ */
 static const char *
 choose_gateway(const struct create_facts *facts, const char *requested)
 {
@@ -414,9 +424,11 @@ choose_gateway(const struct create_facts *facts, const char *requested)
 		   : facts->device_gateway;
 }
 
-/* Raises Corosync's timers with pcs in a cluster that has no database yet.  An
- * earlier attempt may have failed because its tolerance was too low, and
- * gaussha tolerate needs a cluster that works. */
+/*
+ * Plans to raise Corosync's timers with pcs in a cluster that has no database
+ * yet. An earlier gaussha create may have failed because its tolerance was too
+ * low, and gaussha tolerate cannot be used, because it needs a working cluster.
+ */
 static void
 plan_first_timers(const struct create_facts *facts, struct plan *plan)
 {
@@ -501,15 +513,21 @@ add_setting(struct plan *plan, const char *setting)
 	plan_step_add(plan, "-c %s", setting);
 }
 
-/* The other nodes identify this standby by its application_name. */
+/*
+ * Adds this node's application_name to the last step. The other nodes identify
+ * this node by it when it is a standby.
+ */
 static void
 set_name(const struct create_facts *facts, struct plan *plan)
 {
 	plan_step_add(plan, "-c application_name='%s'", facts->nodes[0].name);
 }
 
-/* The HA port is the database's port plus 1, the service port plus 4, the
- * heartbeat port plus 5. */
+/*
+ * Adds a replconninfo for each other node to the last step. The HA port is the
+ * database's port plus 1, the service port plus 4, and the heartbeat port plus
+ * 5.
+ */
 static void
 add_peers(const struct create_facts *facts, struct plan *plan)
 {
@@ -599,8 +617,10 @@ plan_settings(const struct create_facts *facts, struct plan *plan)
 	add_advised_settings(facts, plan);
 }
 
-/* Adds only the missing settings to an existing database, which keeps its
- * others. */
+/*
+ * Plans to add the missing settings to an existing database. Its other settings
+ * stay as they are.
+ */
 static void
 plan_missing_settings(
     const struct create_facts *facts, const char *command, struct plan *plan)
@@ -728,8 +748,11 @@ decide_create_plan(const struct create_facts *facts,
 	if (decide_directory_starts_anew(facts))
 		current = plan_undo(
 		    facts, options->resources.database, ret_plan, &after);
-	/* The plan keeps pointers to facts->owner, so plan_data() must not get
-	 * the local copy.  It does not read the resources. */
+	/*
+	 * Pass facts, not the local copy, because the plan keeps pointers to
+	 * facts->owner. The two differ only in the resources, which plan_data()
+	 * does not read.
+	 */
 	if (decide_resources_find(&current->adopt) == NULL)
 		plan_data(facts, ret_plan);
 	decide_resources(&current->adopt, &options->resources, ret_plan);

@@ -16,12 +16,17 @@ struct create_options {
 	const char *gateway; /* "": the gateway of the default route */
 };
 
-/* Returns the existing resource that is meant: the one of this name or, if name
- * is "", db or the only one.  Returns NULL if there is none. */
+/*
+ * Returns the existing database resource of this name. If name is "", returns
+ * the resource "db", or the only database. Returns NULL if there is none.
+ */
 const struct cib_database *decide_create_existing(
     const struct cib *cib, const char *name);
 
-/* A finding of SEVERITY_FAULT prevents the creation; a warning does not. */
+/*
+ * Checks whether the cluster can be created. A finding of SEVERITY_FAULT
+ * prevents that; a warning does not.
+ */
 void decide_create(const struct create_facts *facts,
     const struct create_options *options, struct findings *ret_findings);
 

@@ -135,9 +135,11 @@ describe_owner_step(
 	plan_step_last(plan)->is_shell = true;
 }
 
-/* Plans the removal of the placeholder settings that the agent writes into an
- * empty data directory.  It may write them until its resource is removed, so
- * the step examines the directory when it runs. */
+/*
+ * Plans the removal of the placeholder files that the resource agent writes
+ * into an empty data directory. The agent may write them at any time until its
+ * resource is removed, so the step itself examines the directory when it runs.
+ */
 static void
 plan_remove_placeholder(
     const struct create_facts *facts, const char *quoted, struct plan *plan)
@@ -172,8 +174,11 @@ plan_initdb(
 	    facts->adopt.instance.datadir);
 	plan_step_initdb(plan, unfinished, facts->owner);
 	describe_owner_step(facts, "A new database, on this node", plan);
-	/* An administrator who types the plan may continue after a failed
-	 * gs_initdb, so this step checks its result. */
+	/*
+	 * An administrator who types the plan's commands by hand may continue
+	 * after a failed gs_initdb, so this step checks that gs_initdb has
+	 * succeeded.
+	 */
 	plan_step_begin_empty(plan);
 	plan_step_arg(plan,
 	    "cd %s && test \"$(ls -A)\" = " CREATE_UNFINISHED

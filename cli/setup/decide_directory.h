@@ -17,8 +17,11 @@ void decide_directory(
 void decide_directory_peers(
     const struct create_facts *facts, struct findings *findings);
 
-/* Returns true if no node has a database, but the cluster has the resource of
- * an unfinished gaussha create, or the record of a deleted resource. */
+/*
+ * Returns true if no node has a database, but the cluster has remains of one:
+ * the resource of an unfinished gaussha create, or the keepers' record of a
+ * deleted resource.
+ */
 bool decide_directory_starts_anew(const struct create_facts *facts);
 
 /* Adds the steps that create a database, or finish one. */

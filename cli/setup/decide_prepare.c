@@ -18,10 +18,10 @@
 
 /*
  * Returns true if another program, or a cluster's watchdog_device, may depend
- * on the names of the watchdog devices.  modules-load.d would load softdog
- * before the hardware's drivers, so softdog would take /dev/watchdog and shift
- * their numbers.  The keeper's unit loads softdog in any case, later in the
- * boot.
+ * on the names of the watchdog devices. Then softdog must not be listed in
+ * modules-load.d, which would load it before the hardware's drivers, so that it
+ * would take /dev/watchdog and shift their numbers. The keeper's unit loads
+ * softdog anyway, later in the boot.
  */
 static bool
 must_keep_names(const struct watchdog_survey *survey, bool has_cluster)
@@ -139,8 +139,11 @@ plan_service_rules(struct plan *plan)
 		    "--add-rich-rule=" FIREWALLD_SERVICE_RULE("%s"), sets[i]);
 }
 
-/* Leaves the port of a running database alone: its clients have their rules,
- * and with enable_thread_pool=off that port serves replication too. */
+/*
+ * Plans the rules of firewalld. The port of a running database is not opened:
+ * its clients already have rules of their own, and with enable_thread_pool=off
+ * that port serves replication too.
+ */
 static void
 plan_firewall(
     const struct prepare_facts *facts, unsigned port, struct plan *plan)
@@ -149,8 +152,10 @@ plan_firewall(
 	bool lacks_rules = is_wide && !facts->has_service_rules;
 	unsigned first = plan->nsteps;
 
-	/* These need two commands, because firewall-cmd ignores --add-port
-	 * together with --add-service. */
+	/*
+	 * The service and the port need separate commands, because firewall-cmd
+	 * ignores --add-port together with --add-service.
+	 */
 	if (!facts->is_open) {
 		plan_step_begin(plan,
 		    "firewall-cmd --permanent --add-service=" FIREWALLD_SERVICE);
@@ -203,11 +208,13 @@ add_shell(struct plan *plan, const char *why, const char *user)
 	plan_step_last(plan)->user = user;
 }
 
-/* Plans the unpacking of openGauss, and returns the number of the plan's steps
- * up to it.  Root only creates the top directory; inside it the owner could
- * replace any path with a link before root changes it.  The archive is first
- * unpacked into a subdirectory, so that an interruption leaves nothing that
- * looks like an installation. */
+/*
+ * Plans the unpacking of openGauss, and returns the number of the plan's steps
+ * up to that point. Root creates only the top directory, because inside it the
+ * owner could replace any path with a link before root writes to it. The
+ * archive is first unpacked into a subdirectory, so that an interruption leaves
+ * nothing that looks like an installation.
+ */
 static unsigned
 plan_programs(const struct prepare_facts *facts,
     const struct prepare_options *options, struct plan *plan)
@@ -280,7 +287,10 @@ decide_prepare_installs(const struct prepare_facts *facts, const char *archive)
 	return !facts->has_programs && facts->gausshome[0] == '\0';
 }
 
-/* The return value is that of decide_prepare_plan(). */
+/*
+ * Plans the steps that install openGauss and set up its owner. The return value
+ * is that of decide_prepare_plan().
+ */
 static unsigned
 plan_database(const struct prepare_facts *facts,
     const struct prepare_options *options, struct plan *plan)

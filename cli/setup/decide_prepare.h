@@ -26,24 +26,30 @@ struct plan;
 void decide_softdog(
     const struct host_watchdog *host, bool has_cluster, struct plan *plan);
 
-/* The directory that will contain the data in "db", and that of openGauss's
- * programs. */
+/*
+ * The parent of the data directory "db", and the directory for openGauss's
+ * programs.
+ */
 #define PREPARE_DIRECTORY USUAL_DIRECTORY
 #define PREPARE_GAUSSHOME "/opt/openGauss"
-/* Where an archive is unpacked and tried. */
+/*
+ * Where an archive of openGauss is unpacked and tested before it is installed.
+ */
 #define PREPARE_UNPACKED PREPARE_GAUSSHOME "/.new"
 
 struct prepare_options {
-	const char *path; /* of openGauss's archive, or "" */
+	const char *path; /* path of openGauss's archive, or "" */
 	const struct archive *archive;
-	unsigned port;      /* of the database */
+	unsigned port;      /* the database's port */
 	bool sets_password; /* replace an existing password of hacluster */
 };
 
 #define PREPARE_RULE_MAX 128
 
-/* Writes firewalld's rich rule that opens the replication ports to a set of
- * lib/firewalld_sets.h. */
+/*
+ * Writes firewalld's rich rule that opens the replication ports to the
+ * addresses in an ipset; see lib/firewalld_sets.h.
+ */
 void decide_prepare_rule(
     const char *set, unsigned port, char ret_rule[PREPARE_RULE_MAX]);
 
@@ -55,12 +61,18 @@ bool decide_prepare_installs(
 void decide_prepare(const struct prepare_facts *facts,
     const struct prepare_options *options, struct findings *ret_findings);
 
-/* Returns what to do after a preparation without faults. */
+/*
+ * Returns the advice on what to do next, after gaussha prepare has found no
+ * fault.
+ */
 const char *decide_prepare_next(
     const struct prepare_facts *facts, const struct prepare_options *options);
 
-/* Returns the number of steps after which PREPARE_UNPACKED must be tried, or 0
- * if the plan unpacks nothing. */
+/*
+ * Plans the steps of gaussha prepare. Returns the number of steps after which
+ * the programs in PREPARE_UNPACKED must be tested, or 0 if the plan unpacks
+ * nothing.
+ */
 unsigned decide_prepare_plan(const struct prepare_facts *facts,
     const struct prepare_options *options, struct plan *ret_plan);
 

@@ -60,7 +60,10 @@ find_vip(const struct cib *cib, const char *vip)
 	return NULL;
 }
 
-/* Returns the clone of another database that has this address, or NULL. */
+/*
+ * Returns the clone of another database to which this virtual IP is already
+ * tied, or NULL.
+ */
 static const char *
 find_rival(const struct cib *cib, const char *vip, const char *clone)
 {
@@ -195,8 +198,10 @@ plan_database(
 		plan_step_arg(plan, "local_access=owner");
 	plan_step_add(
 	    plan, PLAN_STEP_OPERATIONS " meta failure-timeout=60s promotable");
-	/* Before the first promotion the keepers wait for as many databases as
-	 * clone-max says. */
+	/*
+	 * Before the first promotion, the keepers wait until clone-max
+	 * instances of the database have reported.
+	 */
 	if (facts->is_alone)
 		plan_step_arg(plan, "clone-max=1");
 	else if (facts->nothers > 0)
@@ -234,8 +239,11 @@ decide_resources_find_vip(const struct cib *cib, const char *name)
 	return NULL;
 }
 
-/* Chooses the next free name: vip, vip2 and so on, or sales-vip, sales-vip2.
- * *number is that of the last name. */
+/*
+ * Chooses the next free name for a virtual IP: vip, vip2 and so on, or
+ * sales-vip, sales-vip2 for the database "sales". *number is the number of the
+ * last name chosen, and is updated.
+ */
 static void
 name_vip(const struct cib *cib, const char *database, unsigned *number,
     char ret_name[CLONE_MAX])
@@ -253,9 +261,10 @@ name_vip(const struct cib *cib, const char *database, unsigned *number,
 }
 
 /*
- * Completes an address that an interrupted command or adopt --undo has left.
- * adopt --undo sets its stickiness to INFINITY to keep it in place.  That is
- * removed, because it would also keep the primary on this node.
+ * Plans the missing steps for a virtual IP that an interrupted command or adopt
+ * --undo has left. adopt --undo sets its stickiness to INFINITY to keep it in
+ * place. That stickiness is removed, because it would also keep the primary on
+ * this node.
  */
 static void
 plan_existing_vip(const struct cib *cib, const struct cib_vip *existing,
@@ -302,7 +311,10 @@ plan_vips(const struct adopt_facts *facts,
 	}
 }
 
-/* Adds the standbys after the first promotion of a single database. */
+/*
+ * Plans the steps that add the standbys, after the only instance of the
+ * database has been promoted.
+ */
 static void
 plan_standbys(const struct adopt_facts *facts,
     const struct cib_database *existing, const char *clone, struct plan *plan)
@@ -359,7 +371,10 @@ decide_resources(const struct adopt_facts *facts,
 	plan_pacemaker(&facts->cluster.cib, plan);
 	if (existing == NULL)
 		plan_database(facts, name, plan);
-	/* This can be repeated, because pcs replaces constraints that exist. */
+	/*
+	 * These steps are safe to repeat, because pcs replaces constraints that
+	 * exist.
+	 */
 	plan_others(facts, clone, plan);
 	plan_vips(facts, options, clone, plan);
 	plan_standbys(facts, existing, clone, plan);

@@ -10,11 +10,14 @@
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/plan.h"
 
-#define RESOURCES_DATABASE "db" /* the usual name */
+/* The default name of the database's resource. */
+#define RESOURCES_DATABASE "db"
 
 struct resource_options {
-	/* Name of the database's resource; "": that of the existing one, or the
-	 * usual one. */
+	/*
+	 * Name of the database's resource. "" selects the existing resource's
+	 * name, or else the default.
+	 */
 	const char *database;
 	const char *vips; /* "10.0.0.100/24 10.1.0.100/24", or "" */
 };
@@ -27,8 +30,10 @@ const struct cib_database *decide_resources_find(
 const struct cib_vip *decide_resources_find_vip(
     const struct cib *cib, const char *name);
 
-/* Returns true if an order, or else a colocation, ties the address to the
- * primary. */
+/*
+ * Returns true if a constraint ties the virtual IP to the primary: an order if
+ * is_order is set, otherwise a colocation.
+ */
 bool decide_resources_has_bond(
     const struct cib *cib, const struct cib_vip *vip, bool is_order);
 

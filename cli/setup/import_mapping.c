@@ -15,7 +15,7 @@
 #include "lib/fnv1a.h"
 #include "lib/why.h"
 
-#define LOST_S             10 /* MogHA's default */
+#define LOST_S             10 /* MogHA's default of primary_lost_timeout */
 #define DOUBLE_PRIMARY_MAX 3600
 #define MINUTES_MAX        1440 /* the limit of restart_window, a day */
 
@@ -112,7 +112,10 @@ are_ips(const char *value)
 	return true;
 }
 
-/* Numbered sections share their rows: "host" is for [host1] to [host9]. */
+/*
+ * What replaces each setting of MogHA. Numbered sections share their rows:
+ * "host" stands for [host1] to [host9].
+ */
 static const struct {
 	const char *section, *name, *action;
 } rows[] = {
@@ -251,7 +254,10 @@ import_mapping_of(const char *section, const char *name)
 	return action == NULL ? "unknown, not taken over" : action;
 }
 
-/* Returns "" if the value can be converted, or is not used. */
+/*
+ * Returns why the entry's value cannot be converted, or "" if it can or is not
+ * used.
+ */
 static const char *
 complaint_about(
     const struct node_conf *conf, const struct node_conf_entry *entry)
@@ -365,7 +371,10 @@ is_plain(char c)
 				c) != NULL;
 }
 
-/* Writes the plain characters of a name and a hash of all of it. */
+/*
+ * Makes a cluster name from the allowed characters of name, followed by a hash
+ * of the whole name.
+ */
 static void
 shorten_name(const char *name, char ret_cluster[IMPORT_CLUSTER_MAX])
 {

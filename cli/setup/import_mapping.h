@@ -17,8 +17,10 @@ struct why;
 #define IMPORT_HOSTS_MAX 9
 #define IMPORT_ZONES_MAX 3
 
-/* Returns the text that says what replaces a setting.  An unknown setting gets
- * one too. */
+/*
+ * Returns a text that explains what replaces this setting of MogHA in GaussHA.
+ * There is a text even for an unknown setting.
+ */
 const char *import_mapping_of(const char *section, const char *name);
 
 bool import_mapping_is_known(const char *section, const char *name);
@@ -36,8 +38,10 @@ bool import_mapping_is_off(const char *value);
 bool import_mapping_restarts(
     const char *text, unsigned *ret_times, unsigned *ret_seconds);
 
-/* Returns the valid tolerance that is nearest to primary_lost_timeout.  No
- * value is refused, because earlier releases accepted all. */
+/*
+ * Returns the valid tolerance that is nearest to MogHA's primary_lost_timeout.
+ * No value is refused, because earlier versions of gaussha import accepted any.
+ */
 unsigned import_mapping_tolerance_s(const struct node_conf *conf);
 
 /*

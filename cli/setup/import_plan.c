@@ -130,7 +130,7 @@ are_hosts(const struct import_conversion *conversion, const char *zone,
 	return true;
 }
 
-/* A virtual address must not be a node's own address. */
+/* Checks that the zone's virtual IP is not a node's own address. */
 static bool
 is_free(const struct import_conversion *conversion, const char *zone)
 {
@@ -180,8 +180,10 @@ import_check(struct import_conversion *conversion)
 	return true;
 }
 
-/* Adds a note about an obstacle.  --apply fails with the first one, since the
- * others may follow from it. */
+/*
+ * Adds a note about an obstacle to the plan. --apply reports only the first
+ * obstacle, because the others may follow from it.
+ */
 static void
 note_obstacle(const struct import_conversion *conversion, const struct why *why)
 {
@@ -244,8 +246,10 @@ zone_has(const struct import_conversion *conversion, unsigned zone,
 	    item);
 }
 
-/* Notes a host that is in several zones.  The plan sets its attribute once for
- * each, so the last one wins. */
+/*
+ * Adds a note for each host that is in several zones. The plan sets the host's
+ * attribute "zone" once for each of them, so the last zone wins.
+ */
 static void
 note_zones(const struct import_conversion *conversion)
 {
@@ -318,9 +322,11 @@ note_gateways(const struct import_conversion *conversion)
 		    conversion->nhosts);
 }
 
-/* Notes a gateway that looks like a broadcast address.  It is judged by the
- * zone's virtual address, the only one in the file that can have a prefix
- * length. */
+/*
+ * Adds a note for a gateway that looks like a broadcast address. The network is
+ * derived from the zone's virtual IP, the only address in node.conf that can
+ * have a prefix length.
+ */
 static void
 note_broadcast(const struct import_conversion *conversion, const char *zone)
 {
@@ -337,8 +343,11 @@ note_broadcast(const struct import_conversion *conversion, const char *zone)
 			    gateway, zone);
 }
 
-/* Notes missing keys whose assumed value is not MogHA's default.  They keep the
- * meaning that earlier releases of GaussHA gave them. */
+/*
+ * Adds a note for each missing setting for which gaussha import assumes another
+ * value than MogHA would. These assumptions are kept for compatibility with
+ * earlier GaussHA versions.
+ */
 static void
 note_defaults(const struct import_conversion *conversion)
 {
@@ -420,8 +429,10 @@ import_notes(const struct import_conversion *conversion)
 	    "one tolerance replaces it and primary_lost_timeout");
 }
 
-/* The most links of a node in addition to the first.  With more, the command
- * for nine nodes would not fit. */
+/*
+ * How many Corosync links a node may have besides the first. With more, the pcs
+ * command for nine nodes would not fit into a step.
+ */
 #define LINKS_MAX 2
 /* Values that both MogHA and GaussHA use by default. */
 #define DOUBLE_PRIMARY_S 10
@@ -446,7 +457,10 @@ next_link(const char **list, const char *ip, char ret_link[NODE_CONF_NAME_MAX])
 	return false;
 }
 
-/* The host's ip is the address of the first link. */
+/*
+ * Fills in a node's name and addresses. The host's setting "ip" is the address
+ * of the first link.
+ */
 static void
 describe_node(const struct import_conversion *conversion, unsigned i,
     struct cluster_node *ret_node)
@@ -464,8 +478,10 @@ describe_node(const struct import_conversion *conversion, unsigned i,
 		strcpy(ret_node->addresses[ret_node->naddresses++], link);
 }
 
-/* Corosync requires the same number of links on all nodes, so use the
- * lowest. */
+/*
+ * Plans the cluster's setup. Corosync requires the same number of links on all
+ * nodes, so every node gets as many as the node with the fewest.
+ */
 static void
 plan_cluster(const struct import_conversion *conversion)
 {
@@ -519,9 +535,11 @@ plan_quorum(const struct import_conversion *conversion)
 		    timers.device_timeout_ms, timers.sync_timeout_ms, gateways);
 }
 
-/* Plans the node attributes with the zones.  They determine where the first
- * primary runs, and do not move it later, so they must be set before the
- * database resource exists. */
+/*
+ * Plans the node attribute "zone" of each node. The zones determine where the
+ * first primary runs, but do not move it later, so they must be set before the
+ * database's resource exists.
+ */
 static void
 plan_zones(const struct import_conversion *conversion)
 {
@@ -551,7 +569,10 @@ add_list(const struct import_conversion *conversion, const char *name,
 		plan_step_arg(conversion->plan, "%s=%s", name, list + 1);
 }
 
-/* With a single zone the parameter "zones" would have no effect. */
+/*
+ * Adds the parameters for zones and cascaded standbys. "zones" is omitted for a
+ * single zone, where it would have no effect.
+ */
 static void
 add_zones(const struct import_conversion *conversion)
 {
@@ -583,7 +604,10 @@ read_restarts(const struct import_conversion *conversion, unsigned *ret_times,
 	    text[0] == '\0' ? RESTARTS_TEXT : text, ret_times, ret_seconds);
 }
 
-/* Adds only values that differ from the resource agent's defaults. */
+/*
+ * Adds the parameters for handling failures, but only those whose values differ
+ * from the resource agent's defaults.
+ */
 static void
 add_failures(const struct import_conversion *conversion)
 {
@@ -649,10 +673,13 @@ plan_database(const struct import_conversion *conversion)
 	plan_step_arg(plan, "promotable");
 }
 
-/* Plans the virtual address of a zone, which may run only in that zone.  A zone
- * without configured hosts contains all of them.  Without influence=false the
- * address's constraints would also affect which node Pacemaker promotes.  The
- * address is enabled last.  cib is NULL for a new plan. */
+/*
+ * Plans the virtual IP of a zone, which may run only in that zone. A zone
+ * without configured hosts contains all hosts. The colocation needs
+ * influence=false, or the virtual IP's constraints would also affect which node
+ * Pacemaker promotes. The virtual IP is enabled last. cib is NULL for a new
+ * plan.
+ */
 static void
 plan_vip(const struct import_conversion *conversion, unsigned number,
     const struct cib *cib)
@@ -688,7 +715,10 @@ plan_vip(const struct import_conversion *conversion, unsigned number,
 	cluster_steps_enable(conversion->plan, name);
 }
 
-/* An existing cluster keeps its tolerance, or its timers if it has none. */
+/*
+ * Plans longer timeouts if the tolerance needs them. An existing cluster keeps
+ * its tolerance, or its timers if it has no tolerance.
+ */
 static void
 plan_timeouts(const struct import_conversion *conversion)
 {

@@ -35,23 +35,25 @@ struct import_conversion {
 	/* Their node names.  A host that is not a member yet is named after its
 	 * section. */
 	char names[IMPORT_HOSTS_MAX][SETTINGS_VALUE_MAX];
-	bool is_member[IMPORT_HOSTS_MAX]; /* of the cluster on this host */
+	/* The host is a member of the cluster that runs on this machine. */
+	bool is_member[IMPORT_HOSTS_MAX];
 };
 
 /* The names of the zones' sections. */
 extern const char import_check_zones[IMPORT_ZONES_MAX][8];
 
 /*
- * Adds notes to the finished plan, and the reason why --apply would fail.  The
- * notes say what the administrator must know before following it: what was
- * guessed, was left out, or has another meaning than in MogHA.  Pure.
+ * Adds notes to the finished plan, and the reason why --apply would fail, if
+ * any. The notes say what the administrator must know before following the
+ * plan: what was guessed, was left out, or has another meaning than in MogHA.
+ * Pure.
  */
 void import_notes(const struct import_conversion *conversion);
 
 /*
- * Nodes get the names that the cluster has for their addresses, or are named
- * after their sections if it has none.  Returns false and sets *why if the file
- * is invalid.
+ * Converts node.conf into a plan. Each node gets the name that the cluster has
+ * for its address, or else the name of its section. Returns false and sets *why
+ * if the file is invalid.
  */
 bool import_plan_make(const struct node_conf *conf,
     const struct plan_host *local, struct plan *ret_plan, struct why *why);

@@ -17,18 +17,25 @@ struct plan;
 struct why;
 
 /*
- * Takes the value of --local-access.  Without it, asks on the terminal if the
- * plan is about to be confirmed there.  Otherwise leaves the parameter unset,
- * as scripts for earlier releases expect, and warns on stderr.  Returns false
- * and sets *why if the question is not answered or the plan is cut.
+ * Sets local_access in the plan to the value of --local-access. Without that
+ * option, asks on the terminal if the plan is about to be confirmed there.
+ * Otherwise leaves the parameter unset, as scripts for earlier GaussHA versions
+ * expect, and warns on stderr. Returns false and sets *why if the question is
+ * not answered or the plan has become too large.
  */
 bool local_access_choose(const struct arguments *arguments, bool will_run,
     struct plan *plan, struct why *why);
 
-/* Adds the value to the step that creates the database.  Pure. */
+/*
+ * Adds local_access=value to the step that creates the database's resource.
+ * Pure.
+ */
 void local_access_set(struct plan *plan, const char *value);
 
-/* Prints, as comments, what the plan's value means and how to change it. */
+/*
+ * Prints, as shell comments, what the plan's value of local_access means and
+ * how to change it.
+ */
 void local_access_print(
     const struct plan *plan, const char *database, FILE *out);
 

@@ -14,9 +14,10 @@ struct span {
 
 struct parser {
 	struct node_conf *conf;
-	char section[NODE_CONF_NAME_MAX]; /* "" before the first */
-	bool has_entry;                   /* in this section */
-	size_t indent;                    /* of the last entry */
+	/* The current section; "" before the first. */
+	char section[NODE_CONF_NAME_MAX];
+	bool has_entry; /* the current section has an entry */
+	size_t indent;  /* indentation of the last entry */
 };
 
 /* Removes the blanks at both ends. */
@@ -106,7 +107,7 @@ copy_name(struct span span, char ret_name[NODE_CONF_NAME_MAX])
 	return true;
 }
 
-/* These return an error message, or "". */
+/* The following parsers return an error message, or "" on success. */
 static const char *
 parse_entry(struct parser *parser, struct span line)
 {

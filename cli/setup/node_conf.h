@@ -34,8 +34,10 @@ struct node_conf {
 	struct node_conf_entry list[NODE_CONF_MAX];
 };
 
-/* text: from plain_text_of().  On a syntax error returns false and sets *why,
- * with the line's number. */
+/*
+ * Parses the text of node.conf, as converted by plain_text_of(). On a syntax
+ * error returns false and sets *why, with the line's number.
+ */
 bool node_conf_parse(
     const char *text, struct node_conf *ret_conf, struct why *why);
 

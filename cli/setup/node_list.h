@@ -16,8 +16,10 @@ void node_list_read(
 /* Parses a single operand.  Returns false if it is invalid.  Pure. */
 bool node_list_parse(const char *operand, struct cluster_node *ret_node);
 
-/* Finds the address of the node's name, other than a loopback address.  Sets
- * *ret_problem if the name is unknown. */
+/*
+ * Resolves the node's name to an address other than a loopback address. Sets
+ * *ret_problem if the name is unknown.
+ */
 void node_list_resolve(struct cluster_node *node, struct why *ret_problem);
 
 #endif

@@ -30,8 +30,10 @@ read_line(char ret_password[PASSWORD_MAX], struct why *why)
 	return ret_password[0] != '\0';
 }
 
-/* Turns the echo off before the prompt appears, because turning it off discards
- * earlier input. */
+/*
+ * Prompts for a password. The echo is turned off before the prompt appears,
+ * because turning it off discards what was typed earlier.
+ */
 static bool
 prompt_password(
     const char *question, char ret_password[PASSWORD_MAX], struct why *why)
@@ -55,7 +57,7 @@ prompt_password(
 	return done;
 }
 
-/* Counts the characters of UTF-8. */
+/* Returns true if the password has too few characters; it is UTF-8. */
 static bool
 is_short(const char *password)
 {
@@ -125,8 +127,11 @@ warn_of_file(const char *file)
 		    file);
 }
 
-/* Does not read on after the end of the first line, because the file may be a
- * terminal or a pipe that stays open.  Returns the length or -errno. */
+/*
+ * Reads a file until its first line is complete, but no further, because the
+ * file may be a terminal or a pipe that stays open. Returns the length or
+ * -errno.
+ */
 static ssize_t
 read_beginning(const char *file, char *ret_bytes, size_t size)
 {

@@ -134,8 +134,11 @@ pcsd_files_parse(const char *reply, const char *const paths[], bool ret_exist[],
 	return is_whole;
 }
 
-/* Returns curl's options for this host in an unnamed file, or -1.  The token
- * must not be an argument, which every user could read. */
+/*
+ * Writes curl's options for this host into a file in memory, and returns its
+ * descriptor or -1. The token must not be a command-line argument, which every
+ * user could read.
+ */
 static int
 store_options(const struct pcsd_host *host)
 {
@@ -168,7 +171,10 @@ write_field(const char *const paths[], char *ret_field, size_t size)
 	return json.ok;
 }
 
-/* Like pcs, does not verify the certificate, which pcsd has signed itself. */
+/*
+ * Like pcs, this function does not verify pcsd's certificate, which is
+ * self-signed.
+ */
 bool
 pcsd_files_exist(const char *node, const char *const paths[], bool ret_exist[],
     struct why *why)
@@ -202,8 +208,11 @@ pcsd_files_exist(const char *node, const char *const paths[], bool ret_exist[],
 
 #define OUTPUT_MAX 131072
 
-/* The beginnings of lines in pcs's output.  It shows the connection to each
- * node as curl does: "*" is information about it, "<" a header of the reply. */
+/*
+ * Prefixes of lines in the output of pcs --debug. pcs shows the connection to
+ * each node as curl does: "*" begins information about the connection, and "<"
+ * a header of the reply.
+ */
 #define REPLY   "Communication debug info for calling: https://"
 #define SUBJECT "subject: "
 #define DATE    "< Date: "
@@ -218,7 +227,10 @@ says_online(const char *text, const char *name)
 	return strstr(text, line) != NULL;
 }
 
-/* url: "10.0.0.12:2224/remote/check_auth" or "[fd00::12]:2224/..." */
+/*
+ * Finds the node to which a URL refers, such as
+ * "10.0.0.12:2224/remote/check_auth" or "[fd00::12]:2224/...".
+ */
 static struct create_pcsd *
 find_node(const char *url, struct create_facts *facts)
 {
@@ -234,9 +246,11 @@ find_node(const char *url, struct create_facts *facts)
 	return NULL;
 }
 
-/* Takes the host name from the subject of a certificate that pcsd has made.  An
- * administrator's own certificate is ignored, because it need not have that
- * name. */
+/*
+ * Takes the host name from the subject of a certificate that pcsd has
+ * generated. An administrator's own certificate is ignored, because its subject
+ * need not be the host name.
+ */
 static void
 parse_subject(const char *subject, size_t n, struct create_pcsd *pcsd)
 {
@@ -305,8 +319,10 @@ pcsd_status_query(struct create_facts *facts)
 		    says_online(output, facts->nodes[i].name);
 	ended = time(NULL);
 	pcsd_status_parse(output, ended, facts);
-	/* A reply may be as old as the run of pcs, so a clock that seems behind
-	 * by no more than that counts as correct. */
+	/*
+	 * A node may have replied at any time while pcs ran, so a clock that
+	 * seems behind by no more than that duration counts as correct.
+	 */
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		if (facts->pcsd[i].ahead_s < 0 &&
 		    facts->pcsd[i].ahead_s >= begun - ended)
@@ -319,13 +335,17 @@ pcsd_status_query(struct create_facts *facts)
 #define DIRECTORY     PARENT "/prepared"
 #define USUAL_DATADIR USUAL_DIRECTORY "/db"
 #define BITS          32
-/* A mark has one more file after those for its bits, which shows that it is
- * complete. */
+/*
+ * A stored number has one file for each bit, and one more file that shows that
+ * the number is complete.
+ */
 #define FILES    (BITS + 1)
 #define MARK_MAX 64
 
-/* Writes the path of the file for one bit of a mark.  subject is the directory
- * that the mark is about, such as GAUSSHOME. */
+/*
+ * Writes the path of the file for one bit of a stored number. subject is the
+ * directory that the number describes, such as GAUSSHOME.
+ */
 static void
 format_path(const char *subject, unsigned bit, char ret_path[MARK_MAX])
 {

@@ -14,8 +14,8 @@
 struct why;
 
 /*
- * A struct pcsd_host is what "pcs host auth" has stored about a node.  pcs
- * keeps it when it removes the node from the cluster.
+ * A struct pcsd_host is what "pcs host auth" has stored about a node. pcs keeps
+ * this entry even after the node is removed from the cluster.
  */
 
 /* The timeout for pcsd, the same as that of pcs.  On a busy host pcsd is
@@ -28,21 +28,23 @@ struct pcsd_host {
 	char token[512]; /* gives root access to that node */
 };
 
-/* text: the file known-hosts.  Returns false if it has no usable entry. */
+/*
+ * Finds the node's entry in the text of pcs's file known-hosts. Returns false
+ * if there is no usable entry.
+ */
 bool pcsd_host_parse(
     const char *text, const char *node, struct pcsd_host *ret_host);
 
 bool pcsd_host_read(const char *node, struct pcsd_host *ret_host);
 
 /*
- * Finds out whether these files exist on another node.
+ * Finds out whether these files exist on another node. Before there is a
+ * cluster, the nodes can be reached only through pcsd. Its request check_sbd,
+ * by which pcs looks for SBD's disks, reports whether paths exist and changes
+ * nothing. No pcs command sends only that request, so it is sent with curl.
  *
- * Before there is a cluster, only pcsd connects the nodes.  Its request
- * check_sbd, by which pcs looks for SBD's disks, reports whether paths exist
- * and changes nothing.  No command of pcs sends it alone, so curl does.
- *
- * paths ends with NULL.  Returns false and sets *why if there is no answer for
- * every path.
+ * paths ends with NULL. Returns false and sets *why unless there is an answer
+ * for every path.
  */
 bool pcsd_files_exist(const char *node, const char *const paths[],
     bool ret_exist[], struct why *why);
@@ -57,30 +59,40 @@ bool pcsd_files_parse(const char *reply, const char *const paths[],
  */
 void pcsd_status_query(struct create_facts *facts);
 
-/* output: that of "pcs --debug pcsd status", which has the headers of the
- * replies; now: the local time in seconds since 1970.  Pure. */
+/*
+ * Fills in facts->pcsd from the output of "pcs --debug pcsd status", which
+ * includes the HTTP headers of the replies. now is the local time in seconds
+ * since 1970. Pure.
+ */
 void pcsd_status_parse(
     const char *output, int64_t now, struct create_facts *facts);
 
 /*
- * Marks are numbers that gaussha prepare leaves on a server, so that gaussha
- * add can refuse it before it changes the cluster.
+ * Marks are numbers that gaussha prepare stores on a server, so that gaussha
+ * add can refuse an unsuitable server before it changes the cluster.
  *
- * Until the server has joined, only its pcsd answers, and that reports nothing
- * about a file but whether it exists (pcsd_files_exist()).  So a number is
- * stored as one empty file for each bit that is set.  0 means unknown.
+ * Until the server has joined, only its pcsd answers, and pcsd can only report
+ * whether a file exists (pcsd_files_exist()). So a number is stored as one
+ * empty file for each bit that is set. 0 means unknown.
  */
 
 struct pcsd_marks {
-	uint32_t release; /* in gausshome, as in fitness.h */
-	uint32_t free_mb; /* for the data directory */
+	/* openGauss's version in gausshome, such as 5000003. */
+	uint32_t release;
+	uint32_t free_mb; /* free space for the data directory */
 };
 
-/* Marks the release, and the space for the usual data directory.  A failure
- * leaves them unknown. */
+/*
+ * Stores openGauss's version, and the free space for the default data
+ * directory, where another node can read them through pcsd. After a failure
+ * they are unknown.
+ */
 void pcsd_marks_write(const char *gausshome, uint32_t release);
 
-/* Reads another node's marks for these paths. */
+/*
+ * Reads the numbers that pcsd_marks_write() has stored on another node for
+ * these paths.
+ */
 struct pcsd_marks pcsd_marks_read(
     const char *node, const char *gausshome, const char *datadir);
 

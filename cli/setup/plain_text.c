@@ -13,7 +13,10 @@ struct plain_writer {
 	bool after_return;
 };
 
-/* If the text does not fit, n stays equal to size. */
+/*
+ * Appends a byte. Once the buffer is full, writer->n stays equal to
+ * writer->size.
+ */
 static void
 put_byte(struct plain_writer *writer, char byte)
 {
@@ -165,9 +168,10 @@ plain_text_char(const char *at, char *ret_ascii)
 		char ascii;
 	} rows[] = {
 		{ "\t", ' ' },
-		{ "\xc2\xa0", ' ' },      /* no-break space */
-		{ "\xe3\x80\x80", ' ' },  /* ideographic space */
-		{ BYTE_ORDER_MARK, ' ' }, /* from a file that was appended */
+		{ "\xc2\xa0", ' ' },     /* no-break space */
+		{ "\xe3\x80\x80", ' ' }, /* ideographic space */
+		/* Left where two files were concatenated. */
+		{ BYTE_ORDER_MARK, ' ' },
 		{ "\xef\xbc\x9d", '=' },
 		{ "\xef\xbc\x9a", ':' },
 		{ "\xef\xbc\x8c", ',' },

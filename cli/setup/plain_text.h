@@ -12,9 +12,10 @@
 struct why;
 
 /*
- * Accepts UTF-8 with or without a byte-order mark, UTF-16, and all common line
- * ends.  Keeps bytes in another encoding, which plain_text_is_utf8() detects.
- * Returns false and sets *why if the file is no text or does not fit.
+ * Converts a file's bytes to UTF-8 text. Accepts UTF-8 with or without a
+ * byte-order mark, UTF-16, and all common line ends. Bytes in another encoding
+ * are kept; plain_text_is_utf8() detects them. Returns false and sets *why if
+ * the file is not text or does not fit.
  */
 bool plain_text_of(const char *bytes, size_t nbytes, char *ret_text,
     size_t size, struct why *why);

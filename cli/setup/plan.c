@@ -83,12 +83,18 @@ plan_step_add_list(struct plan *plan, const char *list)
 	}
 }
 
-/* The compiler has checked the whole format where it was passed. */
+/*
+ * Parts of a format are used below. The compiler has checked the whole format
+ * in the caller.
+ */
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
 
-/* Formats the text up to each blank of the format, and adds the part that is
- * new as an argument.  So the values are never searched for a separator. */
+/*
+ * Adds the formatted text as arguments, split at the blanks of the format. For
+ * each blank it formats the text up to there, and adds the part that is new.
+ * Thus blanks within the values never split an argument.
+ */
 static void
 add_formatted(struct plan *plan, const char *format, va_list ap)
 {

@@ -25,21 +25,27 @@ enum plan_await {
 	PLAN_AWAIT_NOTHING,
 	PLAN_AWAIT_PRIMARY,  /* a primary that acknowledges commits */
 	PLAN_AWAIT_STANDBYS, /* a database in a normal state on every node */
-	PLAN_AWAIT_TAKEOVER, /* also, that a standby could be promoted */
+	/* As PLAN_AWAIT_STANDBYS, and a standby could be promoted. */
+	PLAN_AWAIT_TAKEOVER,
 };
 
 struct plan_step {
 	const char *why;     /* a comment for the administrator, or NULL */
-	const char *user;    /* runs the command; NULL for root */
+	const char *user;    /* the user that runs the command; NULL for root */
 	bool is_shell;       /* args[0] is a shell command */
-	bool takes_password; /* that of hacluster, from stdin */
-	/* The name of the file that the command reads from stdin, or NULL, and
-	 * its descriptor.  The name is only printed, because the file may have
-	 * been replaced since it was checked. */
+	bool takes_password; /* reads hacluster's password from stdin */
+	/*
+	 * The name and the descriptor of the file that the command reads from
+	 * stdin; the name is NULL if there is none. The name is only for
+	 * printing, because the file may have been replaced since it was
+	 * checked.
+	 */
 	const char *input;
 	int input_fd;
-	bool needs_rules;   /* waits for all packet filters */
-	bool starts_server; /* is run by server_start_closed() */
+	/* The step first waits until all nodes have set their packet filter. */
+	bool needs_rules;
+	/* The step starts the server, through server_start_closed(). */
+	bool starts_server;
 	/* The text after "waiting for" while the command runs; NULL for the
 	 * command's name. */
 	const char *awaited;
@@ -52,7 +58,7 @@ struct plan {
 	/* The commands have already been printed, so --apply prints only the
 	 * purpose of each. */
 	bool is_printed;
-	/* read by the steps that need a password; 0 for none */
+	/* The descriptor from which steps read the password; 0 for none. */
 	int password_fd;
 	/* The first nfirst steps ask for a password or create a cluster, so the
 	 * administrator runs them by hand. */
@@ -64,16 +70,17 @@ struct plan {
 	/* An argument or step did not fit, so the plan must be neither printed
 	 * nor run. */
 	bool is_cut;
-	char database[64]; /* the resource for which steps wait */
+	char database[64]; /* the resource that the steps' waits refer to */
 	struct {
 		const char *owner;
 		unsigned port, nnodes;
-	} rules;           /* for steps with needs_rules */
-	char quorum[1280]; /* the section for corosync.conf */
-	char gateways[3 * NODE_CONF_VALUE_MAX +
-		      1]; /* the quorum device's, or "" */
+	} rules;           /* the packet filter's parameters, for needs_rules */
+	char quorum[1280]; /* the section "quorum" for corosync.conf */
+	/* The gateways for the quorum device, or "". */
+	char gateways[3 * NODE_CONF_VALUE_MAX + 1];
 	bool has_metadatabase;
-	unsigned tolerance_s;    /* of the cluster that the plan sets up */
+	/* The tolerance for stalls of the cluster that the plan sets up. */
+	unsigned tolerance_s;
 	bool keeps_other_timers; /* an existing cluster keeps its timers */
 	char cluster_comment[192];
 	const char *local_access; /* see local_access.h; NULL if not chosen */
@@ -83,8 +90,8 @@ struct plan {
 };
 
 /*
- * The functions below add commands and notes to a plan.  If something does not
- * fit, the plan is marked as cut, and plan_check() refuses it.
+ * The functions below add commands and notes to a plan. If something does not
+ * fit, they set is_cut, and plan_check() then refuses the plan.
  */
 
 /* Operations of the database resource, the same in every plan. */
@@ -111,31 +118,40 @@ void plan_step_add_list(struct plan *plan, const char *list);
 void plan_step_arg(struct plan *plan, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Adds an argument to every step that has the argument "after", just behind
- * that. */
+/*
+ * In every step that has the argument "after", inserts word as the next
+ * argument.
+ */
 void plan_step_insert(struct plan *plan, const char *after, const char *word);
 
 /* Quotes a text for a step that is a shell command. */
 void plan_step_quote(
     struct plan *plan, const char *text, char *ret_word, size_t size);
 
-/* Adds what the administrator must know before following the plan. */
+/*
+ * Adds a note about something that the administrator must know before following
+ * the plan.
+ */
 void plan_note(struct plan *plan, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* The line that plan_step_initdb() adds to postgresql.conf. */
 #define PLAN_STEP_MADE "# made by gaussha create"
 
-/* Starts a step that creates a database with a random password.  The password
- * is neither an argument nor kept, because the superuser needs none on the
- * local node. */
+/*
+ * Starts a step that creates a database with a random password. The password
+ * does not appear in an argument and is not stored, because the superuser needs
+ * none on the local node.
+ */
 void plan_step_initdb(
     struct plan *plan, const char *datadir, const char *owner);
 
 struct plan_step *plan_step_last(struct plan *plan);
 
-/* Returns false and sets *why if the plan is cut, or would create the
- * database's resource with an invalid parameter. */
+/*
+ * Returns false and sets *why if something did not fit into the plan, or if the
+ * plan would create the database's resource with an invalid parameter.
+ */
 bool plan_check(const struct plan *plan, struct why *why);
 
 #endif

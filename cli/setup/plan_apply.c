@@ -47,7 +47,7 @@ static const struct {
 	    ": to add a node to it, see doc/replace-node.md; gaussha prepare there removes Debian's example cluster; only if no database needs it, type pcs cluster destroy there" },
 };
 
-/* Lines that only summarise the others. */
+/* Lines of pcs that only summarise its other errors. */
 static const char *const summaries[] = { "Errors have occurred",
 	"Some nodes are already in a cluster", "None of hosts is known" };
 
@@ -145,8 +145,10 @@ plan_find_pcs_cause(const char *output, char *ret_causes, size_t size)
 	return ret_causes[0] != '\0';
 }
 
-/* Timeout of a command: pcs itself waits for up to a minute, and gs_initdb
- * takes one. */
+/*
+ * Timeout of one step. pcs itself waits for up to a minute, and gs_initdb takes
+ * about a minute.
+ */
 #define STEP_MS  300000
 #define RULES_MS 60000
 
@@ -188,8 +190,10 @@ poll_rules(void *request, struct why *why)
 		.timeout_ms = RULES_MS };
 }
 
-/* Makes all nodes set the rules of local_access=owner for a database that does
- * not run yet, and waits until they have. */
+/*
+ * Makes all nodes set the packet filter's rules of local_access=owner for a
+ * database that does not run yet, and waits until they have done so.
+ */
 static bool
 await_rules(const struct plan *plan, struct why *why)
 {
@@ -204,8 +208,10 @@ await_rules(const struct plan *plan, struct why *why)
 	    poll_rules, &request, why);
 }
 
-/* Shows a wait for the step.  It names only the first words of the command,
- * which contain no secret. */
+/*
+ * Shows the progress message for a step. The message has only the first words
+ * of the command, which contain no secret.
+ */
 static void
 begin_wait(const struct plan_step *step)
 {

@@ -15,8 +15,8 @@ struct why;
 
 /*
  * Extracts the errors from the output of pcs, whose last line is often about a
- * node that had none.  Joins them, and adds the remedy for a node that pcs
- * cannot reach.  Returns false if there is no error.  Pure.
+ * node without an error. Joins them, and adds the remedy for a node that pcs
+ * cannot reach. Returns false if there is no error. Pure.
  */
 bool plan_find_pcs_cause(const char *output, char *ret_causes, size_t size);
 
@@ -25,17 +25,21 @@ bool plan_find_pcs_cause(const char *output, char *ret_causes, size_t size);
 bool plan_apply_step(const struct plan *plan, unsigned i, struct why *why);
 
 /*
- * Returns the driver step for a command that follows a plan, and therefore does
- * not observe again.  ndone becomes its target: the number of the plan's steps
- * that are done afterwards, so i + 1 for step i.  Pure.
+ * Returns the driver step for a command that follows a fixed plan, and
+ * therefore does not observe again. ndone becomes the step's target. It is the
+ * number of the plan's steps that will be done afterwards, so i + 1 for step i.
+ * Pure.
  */
 struct driver_step plan_act(unsigned action, unsigned ndone);
 
 /* Like plan_act(), but for the command's last act. */
 struct driver_step plan_last_act(unsigned action);
 
-/* Sets the question for a printed plan, which is then run as it was shown.
- * Nothing more is printed after a plan that is not applied. */
+/*
+ * Sets up the confirmation prompt for a plan that has been printed. After the
+ * answer the plan runs as shown, without observing again. If the plan is not
+ * applied, nothing more is printed.
+ */
 void plan_ask(struct driver_question *question);
 
 #endif

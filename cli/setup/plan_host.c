@@ -89,8 +89,10 @@ plan_host_add_nodes(const struct settings *corosync, struct plan_host *local)
 	for (unsigned node = 0; node < SETTINGS_NODES_MAX; node++) {
 		const char *name = settings_of_node(corosync, node, "name");
 
-		/* Pacemaker names a node without a name after its first link,
-		 * unless that is an IP address. */
+		/*
+		 * If corosync.conf gives a node no name, Pacemaker uses its
+		 * ring0_addr, unless that is an IP address.
+		 */
 		if (name == NULL)
 			name = settings_of_node(corosync, node, "ring0_addr");
 		if (name == NULL || items_is_ip(name))

@@ -16,7 +16,7 @@
 #define PLAN_ADDRESSES_MAX (SETTINGS_NODES_MAX * SETTINGS_LINKS_MAX)
 
 struct plan_host_address {
-	char node[SETTINGS_VALUE_MAX]; /* its name in Pacemaker */
+	char node[SETTINGS_VALUE_MAX]; /* the node's name in Pacemaker */
 	char address[64];
 };
 
@@ -26,14 +26,16 @@ struct plan_host {
 	/* why GaussHA cannot manage the database, or "" */
 	struct why unsupported;
 	bool has_cluster;
-	unsigned tolerance_s; /* of that cluster; 0 if it has none */
+	/* The cluster's tolerance for stalls; 0 if none. */
+	unsigned tolerance_s;
 	unsigned naddresses;
 	struct plan_host_address addresses[PLAN_ADDRESSES_MAX];
 };
 
 /*
- * Takes gausshome from the environment variable GAUSSHOME, from the last start
- * of the server in datadir, or from the default installation.
+ * Observes this host. gausshome is taken from the environment variable
+ * GAUSSHOME, from the last start of the server in datadir, or from the default
+ * installation.
  */
 void plan_host_observe(const char *datadir, struct plan_host *ret_local);
 
@@ -57,29 +59,31 @@ const char *plan_host_find_node(
  */
 
 #define USUAL_OWNER "omm"
-/* Contains the data directories. */
+/* The default parent of the data directories. */
 #define USUAL_DIRECTORY "/var/lib/opengauss"
 
 void host_usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX]);
 
 /*
- * The next two functions find the cluster that Debian's package of corosync
- * configures as an example.  It consists of this host alone, but pcs mistakes
- * it for a real one: "pcs host auth" then stores no hosts.
+ * The next two functions detect the example cluster that Debian's package of
+ * corosync configures. That cluster consists of this host alone, but pcs
+ * mistakes it for a real one, and "pcs host auth" then stores no hosts.
  */
 
-/* text: corosync.conf.  Pure. */
+/* Returns true if this text of corosync.conf is Debian's example. Pure. */
 bool host_is_debian_example(const char *text);
 
-/* Returns true if /etc/corosync/corosync.conf is that example. */
+/* Returns true if /etc/corosync/corosync.conf is Debian's example. */
 bool host_has_debian_example(void);
 
 /*
  * The next two functions find the gateway of this host's default route.
  */
 
-/* text: the contents of /proc/net/route.  Returns false if it has no default
- * route.  Pure. */
+/*
+ * Parses the text of /proc/net/route. Returns false if it has no default route.
+ * Pure.
+ */
 bool host_parse_default_route(const char *text, char ret_gateway[64]);
 
 bool host_find_default_route(char ret_gateway[64]);

@@ -28,8 +28,10 @@ plan_format_step(const struct plan_step *step, char ret_line[PLAN_COMMAND_MAX])
 void
 plan_print_arg(const char *text, FILE *out)
 {
-	/* This is enough for the longest text, the list of gateways, which
-	 * needs no escapes. */
+	/*
+	 * The buffer is large enough for the longest text, the list of
+	 * gateways, which needs no escapes.
+	 */
 	char word[PLAN_ARG_MAX * 4 + 3];
 
 	(void)shell_words_quote(text, word, sizeof(word));

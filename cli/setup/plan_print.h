@@ -20,8 +20,10 @@ bool plan_format_step(
 /* Prints one argument, quoted for the shell. */
 void plan_print_arg(const char *text, FILE *out);
 
-/* Prints the commands from index "from" up to, but not including, "to".  Prints
- * only the reason if the plan is cut. */
+/*
+ * Prints the commands from index "from" up to, but not including, "to". If
+ * something did not fit into the plan, prints only that error.
+ */
 void plan_print_steps(
     const struct plan *plan, unsigned from, unsigned to, FILE *out);
 
@@ -36,12 +38,14 @@ void plan_print_access(const struct plan *plan, FILE *out);
  * a plan.  The lines are comments of the plan's script.
  */
 
-/* For a database that has or gets lease=soft. */
+/* Prints the warning for a database that has or gets lease=soft. */
 void plan_warn_soft_lease(const struct host_watchdog_verdict *verdict,
     const char *database, FILE *out);
 
-/* For a plan that keeps lease=watchdog in any case.  Prints nothing if this
- * server has a watchdog. */
+/*
+ * Warns that this host has no watchdog, for a plan that uses lease=watchdog
+ * anyway. Prints nothing if the host has one.
+ */
 void plan_warn_no_watchdog(const struct host_watchdog_verdict *verdict,
     const char *database, FILE *out);
 

@@ -82,8 +82,11 @@ observe_clock(struct prepare_facts *facts)
 			facts->clock = observe_service(names[i]);
 }
 
-/* Returns true if the text has the name of the service, or the first port of
- * "15400-15405/tcp", as a word. */
+/*
+ * Returns true if the text contains the item as a word. The item is a service's
+ * name, or ports such as "15400-15405/tcp", of which only the first is searched
+ * for.
+ */
 static bool
 mentions(const char *text, const char *item)
 {
@@ -98,7 +101,10 @@ mentions(const char *text, const char *item)
 	return false;
 }
 
-/* kind is "service", "port" or "rich-rule". */
+/*
+ * Returns true if firewalld's default zone has this item. kind is "service",
+ * "port" or "rich-rule".
+ */
 static bool
 query_zone(const char *kind, const char *item, bool is_permanent)
 {
@@ -117,9 +123,11 @@ default_zone_has(const char *kind, const char *item)
 	return query_zone(kind, item, true);
 }
 
-/* Returns true if the default zone opens this item.  If it does not, but a rich
- * rule or another zone names the item, the site has its own rules, and
- * is_narrowed is set. */
+/*
+ * Returns true if the default zone opens this item. If it does not, but a rich
+ * rule or another zone names the item, the administrator has written rules for
+ * it, and facts->is_narrowed is set.
+ */
 static bool
 is_open(const char *zones, const char *kind, const char *item,
     struct prepare_facts *facts)
@@ -130,10 +138,12 @@ is_open(const char *zones, const char *kind, const char *item,
 	return false;
 }
 
-/* Finds out whether firewalld's service for the cluster is open.  Before a
- * server joins a cluster, it must be open to nodes that it does not know yet.
- * GaussHA's rules for its address sets also name the service, but do not count
- * as the site's own. */
+/*
+ * Finds out whether firewalld's service for the cluster is open. Before a
+ * server joins a cluster, that service must be open to nodes that the server
+ * does not know yet. GaussHA's own rules for its address sets also name the
+ * service, but do not count as the administrator's.
+ */
 static void
 observe_cluster_service(const char *zones, struct prepare_facts *facts)
 {
@@ -167,7 +177,9 @@ observe_firewall(unsigned port, struct prepare_facts *facts)
 	    zones, sizeof(zones), &why);
 	observe_cluster_service(zones, facts);
 	facts->is_open &= is_open(zones, "port", "5415/udp", facts);
-	/* Earlier releases opened the whole range. */
+	/*
+	 * Earlier GaussHA versions opened the database's whole range of ports.
+	 */
 	snprintf(
 	    item, sizeof(item), "%u-%u/tcp", port, port + INSTANCE_PORTS_ABOVE);
 	facts->admits_clients = facts->admits_nodes =
@@ -247,9 +259,11 @@ prepare_observe_installed(struct prepare_facts *facts)
 	try_programs(PREPARE_GAUSSHOME, true, facts);
 }
 
-/* Sets directory_user if the owner cannot store data in PREPARE_DIRECTORY.
- * That may be a mount point of root if it has a subdirectory that the owner can
- * write. */
+/*
+ * Sets directory_user if the database's owner cannot store data in
+ * PREPARE_DIRECTORY. The directory may belong to root, as a mount point does,
+ * provided that the owner can write in a subdirectory.
+ */
 static void
 observe_directory(uid_t uid, struct prepare_facts *facts)
 {

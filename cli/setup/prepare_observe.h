@@ -26,25 +26,38 @@ struct prepare_facts {
 	bool has_firewall;
 	bool is_open; /* the cluster's ports are open to the nodes */
 	/* See lib/firewalld_sets.h. */
-	bool opens_service; /* to everybody */
+	/* firewalld's service for the cluster is open to every host. */
+	bool opens_service;
 	bool has_service_rules, has_order;
 	bool admits_clients; /* the database's port is open to everybody */
 	bool admits_nodes;   /* the replication ports are open to the nodes */
-	bool has_sets[2];    /* of lib/firewalld_sets.h: IPv4, IPv6 */
-	bool lacks_reload; /* admits_nodes holds only for the permanent rules */
-	bool is_serving;   /* a server listens at the database's port */
-	bool is_narrowed;  /* the site has its own rules for these ports */
+	/* firewalld's IPv4 and IPv6 sets for the nodes' addresses exist. */
+	bool has_sets[2];
+	/*
+	 * Only firewalld's permanent rules admit the nodes, not yet its running
+	 * ones.
+	 */
+	bool lacks_reload;
+	bool is_serving; /* a server listens at the database's port */
+	/* The administrator has written firewall rules for these ports. */
+	bool is_narrowed;
 	enum known removes_ipc;
-	bool profile_names_libraries; /* in /etc/profile */
+	/* /etc/profile loads the libraries of openGauss's installer. */
+	bool profile_names_libraries;
 	struct host_watchdog watchdog;
-	bool has_former_records;      /* of a cluster that it has left */
-	bool has_cluster;             /* this server is a node of one */
+	/*
+	 * This server has the keeper's records of a cluster that it has left.
+	 */
+	bool has_former_records;
+	bool has_cluster;             /* this server is a node of a cluster */
 	bool has_example;             /* see plan_host.h */
 	bool has_password;            /* hacluster has a password */
 	char owner[ACCOUNT_NAME_MAX]; /* owner of the database */
-	/* The owner is certain: it is omm, or root has given it the directory
-	 * for the data.  Otherwise it may own openGauss's directory by chance,
-	 * because tar run by root keeps the user ids of the archive. */
+	/*
+	 * True if the owner is certain: it is omm, or root has given it the
+	 * directory for the data. Any other user may own openGauss's directory
+	 * by chance, because tar run by root keeps the user ids of the archive.
+	 */
 	bool is_owner_sure;
 	bool has_owner;    /* the user exists */
 	bool has_programs; /* gs_initdb is in the owner's PATH */
@@ -58,19 +71,22 @@ struct prepare_facts {
 	/* The user that owns that directory, if the database's owner cannot
 	 * write in it; otherwise "". */
 	char directory_user[ACCOUNT_NAME_MAX];
-	unsigned release;         /* of the installation, as in fitness.h */
-	struct trial_start trial; /* of the openGauss that is installed */
-	bool runs_server;         /* the owner has a gaussdb process */
+	unsigned release; /* the installed openGauss, such as 5000003 */
+	/* The result of starting the installed programs. */
+	struct trial_start trial;
+	bool runs_server; /* the owner has a gaussdb process */
 };
 
-/* port: that of the database. */
+/* Observes this server. port is the database's port. */
 void prepare_observe(unsigned port, struct prepare_facts *ret_facts);
 
 /* Tries openGauss's programs again, after their installation. */
 void prepare_observe_installed(struct prepare_facts *facts);
 
-/* Compares the password with the user's in /etc/shadow.  Returns false if that
- * is impossible. */
+/*
+ * Returns true if this is the user's password in /etc/shadow, and false if it
+ * is not or cannot be compared.
+ */
 bool prepare_observe_same_password(const char *user, const char *password);
 
 #endif

@@ -14,7 +14,7 @@
 struct tcp_probe {
 	const char *address;
 	unsigned port;
-	bool answers; /* the result */
+	bool answers; /* the result: the port accepts connections */
 };
 
 /* Connects to all ports at the same time.  With retries, a refused connection

@@ -11,7 +11,7 @@
  * about it, such as "is the network itself".  The prefix length is optional. */
 const char *vip_address_error(const char *text);
 
-/* Returns true if it has a prefix length that includes other hosts. */
+/* Returns true if the address has a prefix length that includes other hosts. */
 bool vip_address_spans(const char *text);
 
 /* Returns true if other is the broadcast address of text's network. Outside of

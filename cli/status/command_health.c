@@ -27,15 +27,18 @@
 #include "lib/moment.h"
 #include "lib/why.h"
 
-#define SOCKETS_FROM    3 /* where systemd starts, see sd_listen_fds(3) */
+/* The first descriptor from systemd; see sd_listen_fds(3). */
+#define SOCKETS_FROM    3
 #define SOCKETS_MAX     16
 #define CONNECTIONS_MAX 500 /* below the usual limit of 1024 descriptors */
-/* When all slots are in use, a new connection from a host that has this many
- * replaces one of that host's own. */
+/*
+ * When all slots are in use, a new connection from a host that already has this
+ * many connections replaces one of them.
+ */
 #define SHARE (CONNECTIONS_MAX / 4)
-/* new connections accepted in a row */
+/* The most connections that are accepted in a row. */
 #define ACCEPTS_MAX 64
-#define REQUEST_MS  1000 /* until a request is complete */
+#define REQUEST_MS  1000 /* time for a client to send its whole request */
 #define RESPONSE_MS 5000
 #define RETRY_MS    100
 
@@ -137,7 +140,10 @@ is_older(const struct health_connection *a, const struct health_connection *b)
 	return a->until.ms < b->until.ms;
 }
 
-/* source NULL: any host. */
+/*
+ * Returns true if the connection is open and comes from source, or from any
+ * host if source is NULL.
+ */
 static bool
 is_open_from(
     const struct health_connection *connection, const struct in6_addr *source)
@@ -233,7 +239,10 @@ accept_waiting(int listener)
 	}
 }
 
-/* Returns the time until the next connection expires, or -1 if none is open. */
+/*
+ * Fills in the descriptors for poll(). Returns the time until the next
+ * connection expires, or -1 if none is open.
+ */
 static int
 fill_poll_set(struct pollfd *fds)
 {

@@ -66,7 +66,10 @@ has_left_cluster(const struct keeper_status *status)
 		   status->databases->view.group == NULL);
 }
 
-/* Improves the reason why there is no status of this database. */
+/*
+ * Makes the error in *why more specific, when the status of this database is
+ * not available.
+ */
 static void
 explain_failure(const char *database, struct why *why)
 {
@@ -114,7 +117,10 @@ read_cib(void)
 	return cached.is_there ? &cached.cib : NULL;
 }
 
-/* Begins an update of --watch.  A terminal is cleared and gets a clock. */
+/*
+ * Begins one update of --watch. On a terminal, clears the screen and prints the
+ * time.
+ */
 static void
 begin_update(bool is_terminal)
 {
@@ -152,8 +158,10 @@ show_table(const struct arguments *arguments, struct keeper_status *before,
 	if (ok && has_stopped_database(&status))
 		pacemaker_find_standby_nodes(
 		    moment_after(moment_now(), PACEMAKER_MS), in_standby);
-	/* Clear the screen only now, so that it is not empty during a slow
-	 * answer. */
+	/*
+	 * Clear the screen only now, so that it does not stay empty while the
+	 * keeper is slow to answer.
+	 */
 	if (arguments->watch)
 		begin_update(is_terminal);
 	if (!ok) {
@@ -379,8 +387,10 @@ rename_output(struct metrics_file *output, struct why *why)
 	return false;
 }
 
-/* Writes the file even if the keeper does not answer, because the values of the
- * previous file would look current. */
+/*
+ * Writes the metrics file even if the keeper does not answer, because the
+ * values in the previous file would otherwise look current.
+ */
 static int
 write_metrics_file(const char *path, const struct keeper_status *status,
     const struct why *error)

@@ -22,19 +22,27 @@ struct balancer_facts {
 	bool answers;         /* the server answers and is not being rebuilt */
 	bool is_inconsistent; /* replay has not reached a consistent state */
 	bool is_primary;
-	bool has_lease; /* so no other node can be promoted now */
+	bool has_lease; /* holds its lease, so no other node can be promoted */
 	bool is_synchronous;
-	bool is_leader; /* the leading standby of a region that follows */
+	/*
+	 * In a region that follows another, the standby that streams from the
+	 * other region.
+	 */
+	bool is_leader;
 	bool knows_lag;
-	uint64_t lag;        /* bytes behind the primary */
-	struct lsn replayed; /* of a standby: at least this; 0: unknown */
+	uint64_t lag; /* bytes behind the primary */
+	/* A standby has replayed at least up to here; 0 if unknown. */
+	struct lsn replayed;
 };
 
 /* How old the data of a standby may be. */
 struct balancer_limits {
 	bool has_lag;
-	uint64_t lag;   /* bytes behind the primary, if has_lag */
-	struct lsn lsn; /* must have been replayed; 0: no such limit */
+	uint64_t lag; /* bytes behind the primary, if has_lag */
+	/*
+	 * A position that the standby must have replayed; 0 for no such limit.
+	 */
+	struct lsn lsn;
 };
 
 int decide_balancer(const char *path, const struct balancer_limits *limits,

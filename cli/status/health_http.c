@@ -64,7 +64,7 @@ parse_size(const char *text, uint64_t *ret_bytes)
 	return false;
 }
 
-/* Some clients write the slash as %2F. */
+/* Parses a WAL position. Some clients write its slash as %2F. */
 static bool
 parse_lsn(const char *text, struct lsn *ret_lsn)
 {
@@ -132,13 +132,15 @@ http_request_read(const char *text, struct http_request *ret_request)
 
 struct health_status {
 	bool keeper_answers;
-	struct keeper_status reply; /* if the keeper answers */
-	struct why why;             /* if it does not */
+	struct keeper_status reply; /* valid if the keeper answers */
+	struct why why;             /* why the keeper does not answer */
 	char *metrics;              /* NULL until they are requested */
 };
 
-/* Requests within AGE_MAX_MS share one status, so that a flood of them does not
- * load the keeper. The result is valid until the next call. */
+/*
+ * Returns the keeper's status, valid until the next call. It is cached for
+ * AGE_MAX_MS, so that a flood of HTTP requests does not load the keeper.
+ */
 static struct health_status *
 get_status(void)
 {
@@ -265,8 +267,10 @@ add_member(struct json *json, const struct status_database *database,
 	json_close(json, '}');
 }
 
-/* Lists the nodes in Patroni's terms.  Leaves out their addresses, because the
- * port has no password. */
+/*
+ * Responds to /cluster with the list of nodes in Patroni's format. Their
+ * addresses are omitted, because this port requires no password.
+ */
 static void
 respond_cluster(FILE *out, const struct http_request *request,
     const struct status_database *database)

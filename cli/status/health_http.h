@@ -17,7 +17,7 @@
 #define HTTP_METHOD_NOT_ALLOWED 405
 
 struct http_request {
-	bool wants_body;   /* GET, but not HEAD or OPTIONS */
+	bool wants_body;   /* true for GET, false for HEAD and OPTIONS */
 	bool wants_length; /* GET and HEAD: reply with Content-Length */
 	char path[64];
 	char database[64]; /* ?database=, or "" */
@@ -32,9 +32,10 @@ bool http_request_is_whole(const char *text, size_t n);
 int http_request_read(const char *text, struct http_request *ret_request);
 
 /*
- * request: "" if it is incomplete. database: the default if the request names
- * none, or "".  Waits for the keeper.  The caller frees the response, which is
- * NULL if memory is short.
+ * Returns the HTTP response to a request, after waiting for the keeper's
+ * status. request is "" if it was incomplete. database is used if the request
+ * names none, and may be "". The caller frees the response, which is NULL if
+ * memory is short.
  */
 char *health_respond(
     const char *request, const char *database, size_t *ret_size);

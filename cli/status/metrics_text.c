@@ -198,8 +198,10 @@ node_wal(const struct point *point, int64_t *ret_value)
 	return status_lookup_is_online(point->node) && point->node->has.wal_mb;
 }
 
-/* Returns the WAL that the primary keeps for a node, even if that node is
- * offline. */
+/*
+ * Gets the bytes of WAL that the primary retains for a node, even if that node
+ * is offline.
+ */
 static bool
 node_wal_retained(const struct point *point, int64_t *ret_value)
 {
@@ -362,7 +364,10 @@ static const struct metric_family {
 
 #define NFAMILIES (sizeof(families) / sizeof(families[0]))
 
-/* OpenMetrics requires an escape for these three characters. */
+/*
+ * Prints a label. OpenMetrics requires an escape for a newline, a quote and a
+ * backslash.
+ */
 static void
 put_label(FILE *out, const char *name, const char *value)
 {
@@ -385,7 +390,10 @@ put_defect_labels(FILE *out, const struct status_defect *defect)
 	put_label(out, ",remedy", defect->remedy);
 }
 
-/* Returns false for a member that the node's release does not report. */
+/*
+ * Reads a metric from a member of the status. Returns false if the node is
+ * offline, or its GaussHA version does not report that member.
+ */
 static bool
 measure_member(const struct metric_family *family, const struct point *point,
     int64_t *ret_value)

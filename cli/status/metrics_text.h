@@ -13,8 +13,7 @@
 
 #include "cli/cluster/keeper_status.h"
 
-/* Prints the metrics for a keeper that does not answer: a single one that
- * reports this. */
+/* Prints a single metric, which reports that the keeper does not answer. */
 void metrics_text_print_silence(FILE *out);
 
 void metrics_text_print(const struct keeper_status *status, FILE *out);

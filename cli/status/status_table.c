@@ -50,7 +50,7 @@ static const char *const headings[] = {
 	[COLUMN_VERSION] = "VERSION",
 };
 
-/* STATE is last, because its length varies most. */
+/* The column STATE comes last, because its length varies most. */
 struct table_layout
 status_table_layout(void)
 {
@@ -144,8 +144,10 @@ put_lag(struct table *table, const struct status_node *primary,
 		lag /= 1024;
 		unit++;
 	}
-	/* The bytes do not include WAL that the node has received but not yet
-	 * replayed, so print the delay of replay as well. */
+	/*
+	 * The lag in bytes does not include WAL that the node has received but
+	 * not yet replayed, so print the delay of replay as well.
+	 */
 	if (late_s > 0)
 		table_set(table, COLUMN_LAG,
 		    "%" PRIu64 " %s, replays %" PRId64 " s late", lag,
@@ -188,8 +190,10 @@ put_node(struct table *table, const struct status_node *primary,
 	if (!status_lookup_is_online(node))
 		return;
 	table_set(table, COLUMN_GATEWAY, "%s", node->gateway);
-	/* A standby can still have a lease, but only that of a primary has a
-	 * meaning. */
+	/*
+	 * A standby may still hold a lease, but the lease matters only for a
+	 * primary.
+	 */
 	if (node->leased && strcmp(node->role, "Standby") != 0)
 		table_set(table, COLUMN_LEASE, "held (%s)", node->guard);
 	put_database(table, primary, node);
@@ -268,7 +272,10 @@ color_node(struct table *table, const struct status_node *node)
 	table_color(table, COLUMN_GATEWAY, gateway_color(node));
 }
 
-/* Returns true if the database does not run because its node is in standby. */
+/*
+ * Returns true if the database does not run because its node is in Pacemaker's
+ * standby mode.
+ */
 static bool
 is_in_standby(const struct status_node *node, const char *in_standby)
 {
@@ -359,8 +366,11 @@ write_heading(const struct status_database *database, char *line, size_t size)
 		    language_is_chinese(stdout) ? "commits wait" : wait);
 }
 
-/* Writes the forecast.  On a terminal DEVICE_CONDITION is reworded as a fact,
- * because the keeper uses it only while the quorum device works. */
+/*
+ * Writes the keeper's sentence on what would happen if the primary failed now.
+ * On a terminal the condition DEVICE_CONDITION is reworded as a fact, because
+ * the keeper adds it only while the quorum device works.
+ */
 static void
 write_forecast(const struct status_database *database, bool is_terminal,
     struct why *ret_forecast)
@@ -444,8 +454,10 @@ id_on_terminal(const struct status_database *database, enum finding_id id,
 	return finding != NULL && options->is_terminal ? finding->id : "";
 }
 
-/* Returns true if the heading or the forecast says the same.  A Chinese heading
- * does not say why commits wait. */
+/*
+ * Returns true if the heading or the failover forecast already states this
+ * finding. A Chinese heading does not say why commits wait.
+ */
 static bool
 has_own_line(const struct finding_kind *kind, FILE *out)
 {
@@ -455,8 +467,10 @@ has_own_line(const struct finding_kind *kind, FILE *out)
 	       kind == finding_kind(FINDING_FAILOVER_UNSAFE);
 }
 
-/* Prints one finding.  An unknown one, from a later release, always includes
- * its remedy. */
+/*
+ * Prints one finding. One with an unknown id, from a newer GaussHA version,
+ * always includes its remedy.
+ */
 static void
 print_finding(const struct status_finding *finding, bool has_id, FILE *out)
 {
@@ -526,9 +540,11 @@ print_crm_mon_hint(
 		    out, "crm_mon -1 shows why a database does not run\n");
 }
 
-/* Suggests gaussha survive if too few nodes are left for a quorum.  A keeper
- * that has left its group cannot tell which other nodes are in it, and suggests
- * nothing. */
+/*
+ * Suggests gaussha survive if too few nodes are left for a quorum. Prints
+ * nothing if the keeper has left Corosync's process group, because it then
+ * cannot tell which nodes are left.
+ */
 static void
 print_survive_hint(const struct status_database *database, FILE *out)
 {
@@ -580,8 +596,10 @@ describe_region(const struct status_side *of, const char *which,
 		    of->streaming, of->nodes, lag);
 }
 
-/* One line for this region, and one for the other.  The line of the region
- * that follows has the lag. */
+/*
+ * Writes one line for this region, and one for the other. The replication lag
+ * is in the line of the region that follows.
+ */
 static void
 describe_regions(const struct status_region *region, struct why ret_lines[2])
 {
@@ -609,8 +627,10 @@ print_regions(const struct status_region *region, FILE *out)
 	output_line(out, lines[1].text);
 }
 
-/* Builds a translatable forecast from the status's fields, without the details
- * of the keeper's sentence. */
+/*
+ * Builds a translatable failover forecast from the fields of the status. It has
+ * fewer details than the keeper's own English sentence.
+ */
 static void
 describe_forecast(const struct status_database *database, struct why *ret_text)
 {
@@ -634,8 +654,11 @@ describe_forecast(const struct status_database *database, struct why *ret_text)
 		    outlook->node);
 }
 
-/* Prints the forecast.  The keeper's sentence is English, so a Chinese terminal
- * shows that of describe_forecast(), and quotes the keeper's if it differs. */
+/*
+ * Prints the failover forecast. The keeper's sentence is English, so a Chinese
+ * terminal shows the sentence of describe_forecast(), and also quotes the
+ * keeper's if the two differ.
+ */
 static void
 print_forecast(const struct status_database *database, bool is_changed,
     const struct status_options *options, FILE *out)
@@ -669,7 +692,10 @@ print_lines(const char *text, FILE *out)
 		output_line_format(out, "%.*s", (int)line.length, line.at);
 }
 
-/* before: the same database in the previous status, or NULL. */
+/*
+ * Prints the status of one database. before is the same database in the
+ * previous status, or NULL.
+ */
 static void
 print_database(const struct keeper_status *status,
     const struct status_database *database,

@@ -14,24 +14,30 @@ struct cib;
 struct table_layout;
 
 struct status_options {
-	/* Names of nodes, separated by blanks, on which Pacemaker runs nothing.
-	 */
+	/* The nodes in Pacemaker's standby mode, separated by blanks. */
 	const char *in_standby;
 	bool in_color;
-	/* With colours, differences from this status are marked.  May be NULL.
+	/*
+	 * The previous status, or NULL. With colours, changes since then are
+	 * marked.
 	 */
 	const struct keeper_status *before;
-	/* Adds the address, and uses plainer words.  Other output must not
-	 * change, because scripts read it. */
+	/*
+	 * A terminal also gets the virtual IP and plainer words. Other output
+	 * must not change, because scripts read it.
+	 */
 	bool is_terminal;
-	const struct cib *cib;       /* has the virtual IPs; may be NULL */
+	const struct cib *cib; /* for looking up the virtual IPs; may be NULL */
 	struct table_layout *layout; /* NULL: the columns fit their texts */
 	/* Returns further lines about a database; may be NULL. */
 	const char *(*find_differences)(const struct keeper_status *status,
 	    const struct status_database *database);
 };
 
-/* Returns a layout with room for the states of a failover. */
+/*
+ * Returns a table layout whose columns are wide enough for the values that
+ * appear during a failover.
+ */
 struct table_layout status_table_layout(void);
 
 void status_table_print(const struct keeper_status *status,

@@ -44,9 +44,12 @@ put_text(struct buffer *buffer, const char *text)
 	put(buffer, text, strlen(text));
 }
 
-/* Finds the part of a text that is looked up in the catalog, and returns its
- * length.  In "COMMAND   # comment" it is the comment.  Otherwise it is the
- * text without indentation, a leading "#" and empty lines. */
+/*
+ * Finds the part of a text that is looked up in the catalog, and returns its
+ * length. In a command that is followed by a shell comment, that part is the
+ * comment. Otherwise it is the text without indentation, a leading "#" and
+ * empty lines.
+ */
 static size_t
 find_entry_part(const char *text, const char **ret_begin)
 {
@@ -87,7 +90,10 @@ catalog_text(const struct catalog *catalog, char ret_text[CATALOG_TEXT_MAX],
 	if (found != NULL)
 		return snprintf(ret_text, CATALOG_TEXT_MAX, "%s", found) <
 		       CATALOG_TEXT_MAX;
-	/* A complete text with a "%" must not match the entry of a format. */
+	/*
+	 * Do not look up a finished text that contains "%", because it could
+	 * match the entry of a format.
+	 */
 	found = strchr(begin, '%') == NULL ? look_up(catalog, begin, n) : NULL;
 	return found != NULL && snprintf(ret_text, CATALOG_TEXT_MAX, "%.*s%s%s",
 				    (int)(begin - english), english, found,
@@ -212,7 +218,7 @@ take_arguments(const char *format, va_list *ap,
 struct filling {
 	const struct catalog *catalog;
 	const struct format_arguments *arguments;
-	unsigned next; /* the first argument of the next part */
+	unsigned next; /* index of the next argument to fill in */
 	bool has_translation;
 	struct buffer result;
 };
@@ -242,8 +248,11 @@ put_argument(
 		put_text(&filling->result, text);
 }
 
-/* Fills in a part of a plain format, or its translation, whose conversions are
- * %[N$][+-][.0]LETTER.  Returns false if one is invalid. */
+/*
+ * Appends n bytes of a format, or of its translation, with the arguments filled
+ * in. Its conversions have the form %[N$][+-][.0]LETTER. Returns false if one
+ * is invalid.
+ */
 static bool
 fill(struct filling *filling, const char *at, size_t n)
 {

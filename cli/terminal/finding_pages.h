@@ -14,24 +14,28 @@
 struct finding_row {
 	const char *id; /* NULL ends a table */
 	const char *meaning;
-	const char *remedy; /* only the keeper's findings have one; else "" */
+	const char *remedy; /* "" unless the finding is one of the keeper's */
 };
 
 extern const struct finding_row finding_rows_english[], finding_rows_chinese[];
 
-/* Returns false if there is no such id. */
+/* Prints the explanation of a finding. Returns false if there is no such id. */
 bool finding_pages_print(const char *id, FILE *out);
 
-/* Returns a translated replacement for a finding's sentence and remedy, valid
- * until the next call.  It is needed because the keeper and older releases
- * write only English.  Returns NULL unless out shows Chinese and the sentence
- * has no translation. */
+/*
+ * Returns a Chinese replacement for a finding's sentence and remedy, valid
+ * until the next call. It is needed because the keeper and older GaussHA
+ * versions write only English. Returns NULL if out does not show Chinese, or if
+ * the sentence has a translation of its own.
+ */
 const struct finding_row *finding_pages_substitute(
     const char *id, const char *node, const char *sentence, FILE *out);
 
-/* Returns true if the ids of findings are printed, which is only on a terminal.
- * Scripts get the same lines as in earlier releases, and find the id in the
- * JSON. */
+/*
+ * Returns true if the ids of findings are printed, which is only on a terminal.
+ * Scripts get the same lines as from earlier GaussHA versions, and find the id
+ * in the JSON.
+ */
 bool finding_pages_shows_ids(FILE *out);
 
 /* Prints the sentence, and the id unless it is "". */

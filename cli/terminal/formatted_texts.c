@@ -83,8 +83,10 @@ formatted_texts_find(const char *english)
 void
 formatted_texts_print(FILE *out)
 {
-	/* The last text may exceed LINE_SIZE, and JSON escapes one byte with up
-	 * to six. */
+	/*
+	 * The buffer has room for one more text beyond LINE_SIZE, in which JSON
+	 * may need six bytes to escape each byte.
+	 */
 	static char line[LINE_SIZE + (size_t)7 * CATALOG_TEXT_MAX];
 	struct json json = json_begin(line, sizeof(line));
 

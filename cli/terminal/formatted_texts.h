@@ -17,13 +17,19 @@
 #include <stdint.h>
 #include <stdio.h>
 
-/* Must have succeeded before any other call. */
+/*
+ * Creates the store of translations. It must have succeeded before any other
+ * call.
+ */
 bool formatted_texts_open(void);
 
 int64_t formatted_texts_key(const char *english);
 void formatted_texts_add(int64_t key, const char *translation);
 
-/* Returns NULL if there is none.  Valid until the next call. */
+/*
+ * Returns the stored translation of this English text, valid until the next
+ * call, or NULL.
+ */
 const char *formatted_texts_find(const char *english);
 
 /* Prints the store as a line of JSON, with the newest texts that fit. */

@@ -150,7 +150,10 @@ help_suggest(
 	return true;
 }
 
-/* A long option name leaves less space for the value. */
+/*
+ * Prints an option's line of help. A long option name leaves less space for its
+ * value.
+ */
 static void
 put_brief(FILE *out, const struct option_text *text)
 {

@@ -118,9 +118,12 @@ convert(const char *utf8, char ret_text[CATALOG_TEXT_MAX])
 	return is_converted;
 }
 
-/* gettext() obeys LANGUAGE in every locale but C, so any installed one will do.
- * Some releases of glibc count a name that begins with "C." as C.  The leading
- * slash names the same locale by its path below the locales' directory. */
+/*
+ * Opens any installed locale other than C, in which gettext() obeys LANGUAGE.
+ * Some releases of glibc treat a name that begins with "C." as C. A leading
+ * slash avoids that, and names the same locale by its path below the locales'
+ * directory.
+ */
 static locale_t
 open_any_locale(void)
 {
@@ -134,7 +137,10 @@ open_any_locale(void)
 	return locale;
 }
 
-/* A program that runs from the build directory uses the catalogs beside it. */
+/*
+ * Tells gettext() where the catalogs are. A program that runs from the build
+ * directory uses those beside it.
+ */
 static void
 bind_catalog(const char *charset)
 {
@@ -166,8 +172,11 @@ find_entry(const char *english)
 	return found == english ? NULL : found;
 }
 
-/* Returns the number of bytes of the character, and adds its columns.  Chinese
- * characters are two columns wide in UTF-8, GBK and GB18030. */
+/*
+ * Returns the length in bytes of the character at this position, and adds its
+ * width to *ncolumns. Chinese characters are two columns wide in UTF-8, GBK and
+ * GB18030.
+ */
 static size_t
 measure_character(const char *at, size_t *ncolumns)
 {

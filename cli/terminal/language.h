@@ -4,9 +4,9 @@
  * stream is a terminal.
  *
  * Whenever a text is formatted through lib/phrase.h, gettext() translates its
- * format, and the arguments are filled into both languages.  The caller gets
- * the English text.  The Chinese one is kept, and replaces it on a terminal.
- * po/README.md has the rules.
+ * format, and the arguments are filled into both languages. The caller gets the
+ * English text. The Chinese text is stored, and is printed instead of the
+ * English one on a terminal. po/README.md has the rules.
  */
 #ifndef CLI_TERMINAL_LANGUAGE_H
 #define CLI_TERMINAL_LANGUAGE_H
@@ -22,8 +22,11 @@ void language_init(void);
 
 bool language_is_chinese(FILE *out);
 
-/* Returns the text to print on out, in the user's character set: the
- * translation, or else english.  The last LANGUAGE_RESULTS stay valid. */
+/*
+ * Returns the text to print on out, in the user's character set: the
+ * translation, or else english. The results of the last LANGUAGE_RESULTS calls
+ * stay valid.
+ */
 const char *language_translate(FILE *out, const char *english);
 
 /* Makes chinese, which is UTF-8, the translation of english. */
@@ -40,8 +43,10 @@ void language_line(FILE *out, const char *format, ...)
 /* Returns the number of columns of the text of language_translate(). */
 int language_width(FILE *out, const char *english);
 
-/* Returns the number of bytes of the whole characters that fit into so many
- * columns.  The text is in the user's character set. */
+/*
+ * Returns how many bytes of the text fit into ncolumns columns, counting only
+ * whole characters. The text is in the user's character set.
+ */
 size_t language_fit(const char *text, size_t ncolumns);
 
 /* Returns the language to request from other nodes, or NULL for English. */

@@ -19,8 +19,12 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-#define TICK_MS   200
-#define LIVE_MS   1000 /* a shorter wait would only flicker */
+#define TICK_MS 200
+/*
+ * A wait is shown only after this time, because a shorter one would only
+ * flicker.
+ */
+#define LIVE_MS   1000
 #define LOGGED_MS 5000
 #define WAITS_MAX 8
 #define BAR_WIDTH 20
@@ -184,7 +188,10 @@ start_thread(void)
 		pthread_detach(thread);
 }
 
-/* Returns false in a child process, which may have inherited a held lock. */
+/*
+ * Takes the lock of the display. Returns false in a child process, which may
+ * have inherited the lock in its locked state.
+ */
 static bool
 lock_display(void)
 {
@@ -259,8 +266,10 @@ begin(bool is_logged, const char *format, va_list ap)
 	if (nwaits < WAITS_MAX)
 		waits[nwaits] = wait;
 	nwaits++;
-	/* An unfinished line on stderr was a prompt, and the echo of the user's
-	 * answer has ended it. */
+	/*
+	 * An unfinished line on stderr was a prompt. The user has answered it
+	 * by now, and the echoed newline has ended that line.
+	 */
 	if (unfinished_fd == STDERR_FILENO)
 		unfinished_fd = 0;
 	pthread_mutex_unlock(&lock);

@@ -26,8 +26,10 @@ void progress_begin(const char *format, ...)
 void progress_begin_logged(const char *format, ...)
     __attribute__((format(printf, 1, 2)));
 
-/* Changes the text of the wait; its clock continues.  A percent above 0 adds a
- * bar. */
+/*
+ * Changes the text of the current wait, without restarting its elapsed time. A
+ * percent above 0 adds a progress bar.
+ */
 void progress_update(const char *text, int percent);
 
 void progress_end(void);
@@ -39,7 +41,7 @@ bool progress_is_waiting(void);
  * need not print intermediate states. */
 bool progress_is_live(void);
 
-/* Ends the display for good.  Safe in a signal handler. */
+/* Stops showing progress permanently. Safe in a signal handler. */
 void progress_abort(void);
 
 #endif

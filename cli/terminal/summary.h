@@ -13,7 +13,10 @@
 
 #define SUMMARY_LINES 5
 
-/* The failure of a command whose question was declined or not answered. */
+/*
+ * The error message of a command whose confirmation was declined or not
+ * answered.
+ */
 #define SUMMARY_YES_HINT "; a script confirms with --yes"
 #define SUMMARY_DECLINED "not confirmed: nothing was done" SUMMARY_YES_HINT
 
@@ -26,8 +29,10 @@ struct summary {
 	} lines[SUMMARY_LINES];
 };
 
-/* The label must stay valid.  A text of 65 characters fits on the line.  Lines
- * after the fifth are dropped. */
+/*
+ * Adds a line to the summary. The label must stay valid. A text of 65
+ * characters fits on the line. Lines after the fifth are dropped.
+ */
 void summary_add(struct summary *summary, const char *label, const char *format,
     ...) __attribute__((format(printf, 3, 4)));
 
@@ -37,8 +42,10 @@ void summary_print(const struct summary *summary, FILE *out);
 bool summary_confirm(
     const struct summary *summary, const char *question, const char *word);
 
-/* Prints the question to stderr.  Returns true if the line read from stdin, a
- * terminal or not, is word. */
+/*
+ * Prints the question to stderr, and reads a line from stdin, which need not be
+ * a terminal. Returns true if that line equals word.
+ */
 bool summary_prompt(const char *question, const char *word);
 
 #endif

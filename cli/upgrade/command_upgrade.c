@@ -21,7 +21,9 @@
 #include "lib/run.h"
 
 #define POLL_MS 1000
-/* Before an upgrade, a node that is not ready is refused after this time. */
+/*
+ * How long to wait for a node that is not ready before the upgrade is refused.
+ */
 #define READY_MS      5000
 #define SETTLE_MS     30000
 #define ATTRIBUTES_MS 12000
@@ -35,13 +37,18 @@ struct upgrade_job {
 	struct upgrade_cluster cluster;
 };
 
-/* For ACT_SET_MODE and ACT_RESTART a step's target is a node's index.  For the
- * others it is the phase to which they lead. */
+/*
+ * For ACT_SET_MODE and ACT_RESTART a step's target is a node's index. For the
+ * other acts it is the phase of the upgrade that they lead to.
+ */
 enum upgrade_act {
 	ACT_SET_MODE,
 	ACT_RESTART,
-	/* Tests the undo without changing anything.  A real undo that failed in
-	 * the second database would leave the first with the old catalog. */
+	/*
+	 * Tests the undo without changing anything. Without this test, an undo
+	 * that failed in the second database would leave the first one with the
+	 * old catalog.
+	 */
 	ACT_TRY_ROLLBACK,
 	ACT_RUN_SCRIPTS,
 	ACT_TIDY,
@@ -126,8 +133,11 @@ find_act(const struct upgrade_job *job, const struct driver_attempt *attempt,
 	return (struct driver_step){ .verdict = DRIVER_REFUSE };
 }
 
-/* Chooses the next step.  After scripts have run it enters the next phase at
- * once, because only the phase records that they have run. */
+/*
+ * Chooses the next step. After the catalog scripts have run, the next step is
+ * always to store the next phase, because only the phase records that they have
+ * run.
+ */
 static struct driver_step
 decide(
     const void *context, const struct driver_attempt *attempt, struct why *why)
@@ -175,9 +185,11 @@ observe(void *context, struct why *why)
 	    job->arguments->operand, &job->cluster, why);
 }
 
-/* Pacemaker reloads the agents after a change of the parameter. Until then they
- * would start the programs of the last phase, and another change would disturb
- * the primary. A timeout is no error, because each step's result is observed.
+/*
+ * Waits until Pacemaker has reloaded the agents after a change of the parameter
+ * "upgrade". Until then the agents would start the programs of the previous
+ * phase, and another change would disturb the primary. A timeout is not an
+ * error, because each step's result is observed.
  */
 static void
 await_pacemaker(void)
@@ -185,10 +197,12 @@ await_pacemaker(void)
 	(void)pacemaker_await_idle(SETTLE_MS, NULL);
 }
 
-/* Waits until Pacemaker has no failed action.  A lasting failure only prevents
- * a new upgrade, because an open one must be able to end.  During an upgrade
- * only the primary's node is awaited, so that a standby that fails to start
- * does not delay the undo. */
+/*
+ * Waits until Pacemaker has no failed action. A failure that persists prevents
+ * only a new upgrade, because one that has begun must be able to end. During an
+ * upgrade only failures on the primary's node count, so that a standby that
+ * fails to start does not delay the undo.
+ */
 static bool
 await_no_failure(const struct upgrade_facts *facts, struct why *why)
 {
@@ -199,9 +213,11 @@ await_no_failure(const struct upgrade_facts *facts, struct why *why)
 	return true;
 }
 
-/* Stores the next state in the resource's parameter "upgrade".  It first checks
- * that the state is unchanged, because the last step or the confirmation may
- * have taken long. */
+/*
+ * Stores the next state in the resource's parameter "upgrade". First checks
+ * that the stored state is unchanged, because the last step or the confirmation
+ * may have taken long.
+ */
 static bool
 enter_state(
     struct upgrade_cluster *cluster, struct upgrade_state next, struct why *why)
@@ -247,8 +263,10 @@ run_task(struct upgrade_cluster *cluster, const char *title,
 	return ok;
 }
 
-/* Without a node, only prints the order of the restarts, and fails if they
- * would interrupt the service. */
+/*
+ * Restarts the node. If node is NULL, only prints the order of the restarts,
+ * and fails if they would interrupt the service.
+ */
 static bool
 restart_node(const struct arguments *arguments, const struct upgrade_node *node,
     struct why *why)
@@ -336,8 +354,10 @@ verify_step(struct upgrade_job *job, struct upgrade_state next, struct why *why)
 
 	if (next.phase == UPGRADE_COMMITTED || next.phase == UPGRADE_COMPLETING)
 		return true;
-	/* Warn of unlogged tables for an undo.  For an upgrade, the plan of the
-	 * restarts prints this warning. */
+	/*
+	 * Warn of unlogged tables only for an undo. For an upgrade, the plan of
+	 * the restarts prints this warning.
+	 */
 	if (next.phase == UPGRADE_UNDOING && cluster->facts.primary != NULL)
 		(void)unlogged_tables_warn(
 		    cluster->resource.name, cluster->facts.primary->name);
@@ -452,8 +472,10 @@ restart_and_settle(const struct upgrade_job *job,
 	await_pacemaker();
 	if (!restart_node(job->arguments, node, why))
 		return false;
-	/* After the switchover, wait for the keepers' attributes to settle,
-	 * because the next step changes the parameter. */
+	/*
+	 * After the switchover, wait until the keepers have updated their node
+	 * attributes, because the next step changes the parameter "upgrade".
+	 */
 	if (node == job->cluster.facts.primary)
 		pacemaker_await_quiet(ATTRIBUTES_MS);
 	return true;

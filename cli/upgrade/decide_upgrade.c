@@ -4,20 +4,23 @@
 
 #include <string.h>
 
-/* Earlier releases need steps beyond the catalog scripts. */
+/*
+ * The release number of openGauss 5.0.0. An upgrade from an earlier release
+ * needs more steps than the catalog scripts.
+ */
 #define RELEASE_5_0_0 92848
 
 /*
- * The releases whose needs are known, in the order of their numbers. The
- * command warns of any other.
+ * The openGauss releases whose upgrade steps GaussHA knows, ordered by number.
+ * The command warns of any other release.
  *
  * Before you add one, read what its gs_upgradectl does besides the scripts, in
- * UpgradeImpl.py of openGauss-OM. Even patch releases add such steps. Carry
- * each one out, or refuse the clusters that need it, as verify_no_mot() does.
+ * UpgradeImpl.py of openGauss-OM. Even patch releases add such steps. Implement
+ * each of them, or refuse the clusters that need it, as verify_no_mot() does.
  */
 static const struct dated_release {
 	unsigned number;
-	unsigned month; /* YYYYMM of its tag; a build's date is irrelevant */
+	unsigned month; /* YYYYMM of the release's Git tag, not of a build */
 } releases[] = {
 	{ RELEASE_5_0_0, 202303 }, /* 5.0.0 */
 	{ 92854, 202312 },         /* 5.0.1 */
@@ -167,9 +170,11 @@ fits_phase(const struct upgrade_facts *facts,
 	return false;
 }
 
-/* Returns false and sets *why if a server has used the new formats although the
- * phase keeps the old ones.  A reload with upgrade_mode=0 causes that, because
- * it commits the upgrade in that server. */
+/*
+ * Returns false and sets *why if a server has used the new data formats
+ * although this phase of the upgrade keeps the old ones. That happens after a
+ * reload with upgrade_mode=0, which commits the upgrade in that server.
+ */
 static bool
 has_old_formats(const struct upgrade_facts *facts, struct why *why)
 {
@@ -202,9 +207,12 @@ is_allowed(const struct upgrade_facts *facts,
 	return false;
 }
 
-/* Returns true if the nodes are ready for the next step.  Only --apply needs
- * all of them.  A commit or undo must work without a lost node, which cannot be
- * replaced during an upgrade; its agent catches up if it returns. */
+/*
+ * Returns true if the nodes are ready for the next step. Only --apply needs all
+ * nodes. A commit or an undo must work without a lost node, because nodes
+ * cannot be replaced during an upgrade. If that node returns, its resource
+ * agent brings it to the current phase.
+ */
 static bool
 is_ready(const struct upgrade_facts *facts,
     const struct upgrade_request *request, struct why *why)
@@ -237,9 +245,11 @@ is_ready(const struct upgrade_facts *facts,
 	return false;
 }
 
-/* Returns true if every node has unpacked an archive.  With needs_later, an
- * archive of the running release does not count, because it serves only
- * --from. */
+/*
+ * Returns true if every node has unpacked an archive. With needs_later, an
+ * archive of the running release does not count, because that is useful only
+ * for --from.
+ */
 static bool
 have_archives(const struct upgrade_facts *facts, unsigned number,
     bool needs_later, struct why *why)
@@ -349,9 +359,11 @@ open_upgrade(
 	return step;
 }
 
-/* Handles --commit or --undo when no upgrade is open, so that repeating either
- * succeeds.  An undo leaves the unpacked archive and a commit does not, which
- * shows which of them has run. */
+/*
+ * Handles --commit or --undo when no upgrade is in progress, so that repeating
+ * either command succeeds. An undo keeps the unpacked archive and a commit
+ * removes it, which shows which of the two has run.
+ */
 static struct upgrade_step
 end_without_upgrade(
     const struct upgrade_facts *facts, enum upgrade_goal goal, struct why *why)
@@ -413,10 +425,12 @@ find_standby(const struct upgrade_facts *facts,
 	return NULL;
 }
 
-/* Finds the next node that needs a change of upgrade_mode or a restart.
- * Returns false if all servers run as the phase requires.  The primary gets the
- * mode first, because it copies its settings to the standbys.  It restarts
- * last, so that there is only one switchover. */
+/*
+ * Finds the next node that needs a change of upgrade_mode or a restart. Returns
+ * false if all servers run as the phase requires. The primary gets upgrade_mode
+ * first, because it copies its settings to the standbys. It is restarted last,
+ * so that there is only one switchover.
+ */
 static bool
 align_nodes(const struct upgrade_facts *facts, struct upgrade_step *step,
     struct why *why)

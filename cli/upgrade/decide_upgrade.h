@@ -16,14 +16,19 @@
 
 enum upgrade_goal { GOAL_APPLY, GOAL_COMMIT, GOAL_UNDO };
 
-/* All numbers are those of releases, and 0 if they are unknown. */
+/*
+ * What a node reports about its openGauss. Each number identifies an openGauss
+ * release, and is 0 if unknown.
+ */
 struct upgrade_report {
-	unsigned installed; /* the programs in GAUSSHOME */
-	unsigned staged;    /* the unpacked archive */
-	unsigned working;   /* the formats that the running server writes */
-	char mode[8];       /* its setting upgrade_mode */
+	unsigned installed; /* release of the programs in GAUSSHOME */
+	unsigned staged;    /* release of the unpacked archive */
+	/* The release whose data formats the running server writes. */
+	unsigned working;
+	char mode[8]; /* the server's setting upgrade_mode */
 	char release[RELEASE_NAME_MAX], staged_release[RELEASE_NAME_MAX];
-	bool had_new_formats; /* an earlier server used the new formats */
+	/* An earlier run of the server has used the new data formats. */
+	bool had_new_formats;
 };
 
 struct upgrade_node {
@@ -37,30 +42,33 @@ struct upgrade_facts {
 	struct upgrade_state state;
 	bool is_lite, has_regions, shares_programs, is_in_maintenance;
 	bool has_scheduled_backups;
-	const char *busy_node; /* runs another such command, or NULL */
-	struct why unrest;     /* a restart or switchover in progress, or "" */
+	/* A node on which another command has the cluster lock, or NULL. */
+	const char *busy_node;
+	struct why unrest; /* a restart or switchover in progress, or "" */
 	struct why no_successor; /* why no standby could take over, or "" */
 	const struct upgrade_node *primary; /* NULL if there is none */
-	unsigned nnodes;                    /* without those that only vote */
+	unsigned nnodes; /* not counting nodes without a database */
 	struct upgrade_node nodes[SETTINGS_NODES_MAX + 1];
 };
 
 struct upgrade_request {
 	enum upgrade_goal goal;
-	unsigned catalog; /* the option --from, or 0 */
+	unsigned catalog; /* the release named by --from, or 0 */
 	bool has_waited;  /* the wait of --timeout has passed */
-	bool has_acted;   /* after an act, busy_node is ignored */
+	bool has_acted;   /* this command has acted, so busy_node is ignored */
 };
 
 enum upgrade_action {
 	ACTION_REFUSE,
 	ACTION_WAIT,
-	ACTION_BEGIN,       /* verify, ask, and enter the next state */
-	ACTION_SET_MODE,    /* on the node */
-	ACTION_RESTART,     /* the node */
-	ACTION_RUN_SCRIPTS, /* on the node, and enter the next state */
-	ACTION_ADVANCE,     /* enter the next state */
-	ACTION_FINISH,      /* tidy up on all nodes, and remove the parameter */
+	ACTION_BEGIN,    /* verify, ask the user, and enter the next state */
+	ACTION_SET_MODE, /* set upgrade_mode on step.node */
+	ACTION_RESTART,  /* restart step.node */
+	/* Run the catalog scripts on step.node, and enter the next state. */
+	ACTION_RUN_SCRIPTS,
+	ACTION_ADVANCE, /* enter the next state */
+	/* Clean up on all nodes, and remove the parameter "upgrade". */
+	ACTION_FINISH,
 	ACTION_DONE,
 };
 
@@ -78,18 +86,25 @@ struct upgrade_step decide_upgrade(const struct upgrade_facts *facts,
 bool decide_upgrade_may_unpack(struct upgrade_state state,
     const struct upgrade_report *report, struct why *why);
 
-/* Returns false and sets *why unless the staged release suits the node. */
+/*
+ * Returns false and sets *why unless the node can be upgraded to the release of
+ * its unpacked archive.
+ */
 bool decide_upgrade_accepts(struct upgrade_state state,
     const struct upgrade_report *report, struct why *why);
 
-/* Returns false and sets *why to a warning unless GaussHA knows what the step
- * between these two releases needs. */
+/*
+ * Returns true if GaussHA knows what an upgrade between these two releases
+ * needs. Otherwise sets *why to a warning.
+ */
 bool decide_upgrade_is_known(struct upgrade_state step, struct why *why);
 
-/* Returns the number of the node's programs. */
+/* Returns the release number of the node's programs. */
 unsigned decide_upgrade_programs(const struct upgrade_report *report);
 
-/* Returns what the restarts of all nodes mean for clients. */
+/*
+ * Returns a text that describes how the restarts of all nodes affect clients.
+ */
 const char *decide_upgrade_interruption(const struct upgrade_facts *facts);
 
 #endif

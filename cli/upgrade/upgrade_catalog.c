@@ -39,7 +39,7 @@ is_rollback(enum script_kind kind)
 	return kind == ROLLBACK || kind == ROLLBACK_POST;
 }
 
-/* Returns the path; ret_name is the part below GAUSSHOME. */
+/* Returns the path of a script. ret_name receives the part below GAUSSHOME. */
 static const char *
 locate_script(struct script script, char ret_name[NAME_MAX])
 {
@@ -86,10 +86,13 @@ is_new_since_old_release(struct script script)
 	return true;
 }
 
-/* Selects the scripts that create a view of pg_attribute, such as
- * information_schema.columns.  The columns of that table are built into the
- * programs, and 6.0 has one more.  The old programs cannot use a view that the
- * new ones have created, so they run its script again. */
+/*
+ * Selects the scripts that create a view of pg_attribute, such as
+ * information_schema.columns. The columns of that table are built into the
+ * programs, and 6.0 has one more. The old programs cannot use such a view if
+ * the new programs have created it, so an undo runs the script again with the
+ * old programs.
+ */
 static bool
 creates_view_of_attributes(struct script script)
 {
@@ -112,8 +115,10 @@ adds_no_table(struct script script)
 	return !adds_table(script);
 }
 
-/* The passes over the scripts in each phase.  A phase that upgrades first rolls
- * back, so that it can be repeated. */
+/*
+ * The passes over the scripts in each phase. A phase that upgrades the catalog
+ * first runs the rollback scripts, so that it can be repeated.
+ */
 static const struct pass {
 	enum script_kind kind;
 	bool (*selects)(struct script script); /* NULL: all */
@@ -131,9 +136,12 @@ static const struct pass {
 	    { UPGRADE_POST, NULL } },
 };
 
-/* Prints the gsql command that runs a script.  A script that cannot be examined
- * is included, so that gsql reports it.  search_path is set again afterwards,
- * because some scripts reset it and the next must not find users' objects. */
+/*
+ * Prints the gsql command that runs a script. A script that cannot be examined
+ * is included, so that gsql reports the error. search_path is set again
+ * afterwards, because some scripts reset it, and the next script must not find
+ * users' objects.
+ */
 static void
 include_script(struct script script, const struct pass *pass, FILE *out)
 {
@@ -167,7 +175,7 @@ upgrade_scripts_include(const struct instance *instance,
 #define ANSWER_MS  30000
 #define SCRIPTS_MS 3600000
 #define LOCK_TRIES 3
-/* Space for the new catalog and its WAL. */
+/* Disk space that each database needs for its new catalog and the WAL. */
 #define DATABASE_BYTES    ((uint64_t)32 * 1024 * 1024)
 #define DATABASE_NAME_MAX 64
 
@@ -183,10 +191,12 @@ static const char prologue[] = "SET search_path = pg_catalog;\n"
 			       "SET lockwait_timeout = 5000;\n"
 			       "SET synchronous_commit = on;\n";
 
-/* The scripts drop with CASCADE, which would also drop users' views and even
- * columns.  A drop locks such objects exclusively.  So each transaction first
- * lists the users' objects, and fails at its end if it holds such a lock on
- * one. */
+/*
+ * The scripts use DROP ... CASCADE, which would also drop users' views and even
+ * columns. Dropping an object locks it exclusively. So each transaction first
+ * lists the users' objects, and fails at its end if it holds an exclusive lock
+ * on one of them.
+ */
 static const char list_user_objects[] =
     "SELECT set_config('gaussha.objects', concat('0', chr(1),"
     " string_agg(concat(id, ' ', nspname, '.', title), chr(1))), true) IS NULL"
@@ -207,7 +217,11 @@ static const char guard_user_objects[] =
     " END$$;\n";
 
 struct catalog_database {
-	unsigned long rank; /* 0 before the first, and after the last */
+	/*
+	 * The position in the order of the databases; 0 before the first and
+	 * after the last.
+	 */
+	unsigned long rank;
 	char name[DATABASE_NAME_MAX];
 	bool allows_connections;
 };
@@ -227,9 +241,11 @@ read_database(void *context, const char *const columns[])
 	       DATABASE_NAME_MAX;
 }
 
-/* Advances to the next database.  postgres is first, because its scripts change
- * the shared catalogs.  The others follow by age, so that one that is created
- * meanwhile is not missed. */
+/*
+ * Advances to the next database. postgres is first, because its scripts change
+ * the shared catalogs. The others follow from the oldest to the newest, so that
+ * a database that is created meanwhile is not missed.
+ */
 static bool
 next_database(const struct instance *instance,
     struct catalog_database *database, struct why *why)
@@ -282,10 +298,12 @@ explain_failure(const struct catalog_database *database, struct why *why)
 	why_prefix(why, "in the database %s", database->name);
 }
 
-/* Writes a connection string for the database, because gsql would mistake a
- * plain name with "=" for one.  The scripts choose their statements by the
- * session's backend_version, so a repair sets it to the catalog's old
- * number. */
+/*
+ * Writes a connection string for the database, because gsql would mistake a
+ * plain name that contains "=" for a connection string. The scripts choose
+ * their statements by the session's backend_version, so a repair sets that to
+ * the release number of the old catalog.
+ */
 static void
 format_conninfo(const struct catalog_database *database,
     struct upgrade_state state, char *ret_text)
@@ -317,7 +335,10 @@ begin_input(struct why *why)
 	return NULL;
 }
 
-/* Closes the input. The result is in gsql.output. */
+/*
+ * Runs gsql on the commands in input, and closes input. The result is in
+ * gsql.output.
+ */
 static bool
 run_gsql(const struct instance *instance,
     const struct catalog_database *database, struct upgrade_state state,

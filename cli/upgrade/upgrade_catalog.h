@@ -26,9 +26,11 @@ void upgrade_scripts_include(const struct instance *instance,
 bool upgrade_catalog_verify(const struct instance *instance,
     struct upgrade_state state, struct why *why);
 
-/* Runs the scripts of the phase, which may be repeated. Fails if they would
- * drop a user's object. In UPGRADE_APPLIED this is a trial of the undo, which
- * changes nothing. */
+/*
+ * Runs the catalog scripts of the current phase; repeating this is safe. Fails
+ * if they would drop a user's object. In UPGRADE_APPLIED it only tests the
+ * undo, and changes nothing.
+ */
 bool upgrade_catalog_run(const struct instance *instance,
     struct upgrade_state state, struct why *why);
 

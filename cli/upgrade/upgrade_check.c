@@ -16,7 +16,7 @@
 #define ANSWER_MS  5000
 #define BKI_MAX    (4 * 1024 * 1024)
 #define OBJECT_MAX 64
-/* A name and the character after it, for sscanf(). */
+/* The sscanf() format for a name and the character after it. */
 #define NAME "%63[A-Za-z0-9_]%c"
 
 void
@@ -43,7 +43,10 @@ upgrade_check_list_objects(char *bki, FILE *out)
 	}
 }
 
-/* Returns a query for the missing objects, which the caller frees, or NULL. */
+/*
+ * Returns a query for the objects of postgres.bki that the catalog lacks, or
+ * NULL. The caller frees it.
+ */
 static char *
 make_query(const struct instance *instance)
 {

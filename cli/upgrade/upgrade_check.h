@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * upgrade_check.h - the findings of gaussha check about upgrades of openGauss:
- * one that has not ended, a server that works with an old number, and a catalog
- * that is older than its programs.
+ * an unfinished upgrade, a server that still uses an older release's data
+ * formats, and a system catalog that is older than the programs.
  *
- * The catalog stores no release. So it is compared with postgres.bki, from
- * which the installed gs_initdb would create one.
+ * The catalog does not record its release. So it is compared with postgres.bki,
+ * from which the installed gs_initdb would create a new catalog.
  */
 #ifndef CLI_UPGRADE_UPGRADE_CHECK_H
 #define CLI_UPGRADE_UPGRADE_CHECK_H
@@ -18,8 +18,10 @@ struct upgrade_report;
 
 void upgrade_check(const struct cib *cib, struct findings *findings);
 
-/* Reports a server that keeps to an earlier release's formats, although the
- * cluster has no open upgrade. */
+/*
+ * Reports a server that still uses an earlier release's data formats, although
+ * no upgrade is in progress.
+ */
 void decide_upgrade_formats(const struct upgrade_report *report,
     const char *database, struct findings *findings);
 

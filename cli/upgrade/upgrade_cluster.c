@@ -65,9 +65,11 @@ read_report(const struct upgrade_reply *reply, struct upgrade_report *report)
 	TEXT_COPY(report->staged_release, reply->staged_release);
 }
 
-/* Adds a node to the facts, unless it only votes.  A node that does not reply
- * is added too, because its server may stream although its keeper is not
- * running. */
+/*
+ * Adds a node to the facts, unless it has no database and only votes. A node
+ * that does not reply is added too, because its server may stream although its
+ * keeper is not running.
+ */
 static void
 add_node(struct remote_node *remote, const struct status_database *database,
     struct upgrade_facts *facts)

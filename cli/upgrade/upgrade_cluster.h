@@ -19,12 +19,17 @@ struct upgrade_cluster {
 	struct upgrade_facts facts;
 };
 
-/* database: "" for the only one. */
+/*
+ * Collects the facts for upgrading this database, or the only one if database
+ * is "".
+ */
 bool upgrade_cluster_observe(
     const char *database, struct upgrade_cluster *cluster, struct why *why);
 
-/* Runs a task of upgrade_node.h on this node, or with NULL on all whose server
- * answers. */
+/*
+ * Runs a task of upgrade_node.h on the given node. If node is NULL, runs it on
+ * all nodes whose server answers.
+ */
 bool upgrade_cluster_run(struct upgrade_cluster *cluster,
     const struct upgrade_node *node, const char *task,
     struct upgrade_state state, struct why *why);

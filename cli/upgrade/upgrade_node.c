@@ -44,8 +44,10 @@
 #define SCRIPT_MS 1800000
 #define TRIAL_MS  60000
 
-/* The store has this name while it is filled or removed, so that an
- * interruption leaves no partial store. */
+/*
+ * The store of the other release's programs has this name while it is filled or
+ * removed, so that an interruption leaves no partial store.
+ */
 #define PARTIAL UPGRADE_STORE ".tmp"
 
 /* Removes PARTIAL.  It needs chmod, because the installer of openGauss Lite
@@ -79,8 +81,11 @@ static const char unpack_server[] =
     "else tar $1 -xOf - -- \"$2\" | tar $3 -xf -; fi\n"
     "chmod -R u+w .";
 
-/* Lite has version.cfg beside the server's archive. If it is missing, the empty
- * file is refused later. */
+/*
+ * A script that unpacks version.cfg, which openGauss Lite has beside the
+ * server's archive. If it is missing, the script leaves an empty file, which is
+ * refused later.
+ */
 static const char unpack_version[] =
     "cd " PARTIAL "/new\n"
     "[ -e version.cfg ] || tar $1 -xOf - --no-anchored version.cfg >version.cfg || :\n"
@@ -90,8 +95,11 @@ static const char unpack_version[] =
 static const char drop_programs[] =
     "cd " PARTIAL "; rm -rf new parts; mkdir new parts";
 
-/* Replaces the store with PARTIAL, unless it still has old programs.  That
- * happens only if the parameter "upgrade" was removed by hand. */
+/*
+ * A script that replaces the store with PARTIAL, unless the store still has old
+ * programs. It can have them only if the parameter "upgrade" was removed by
+ * hand.
+ */
 static const char publish_store[] =
     "[ ! -e " UPGRADE_STORE "/old/bin ] || " REFUSE(HAS_OLD_PROGRAMS)
     "rm -f " UPGRADE_STORE "/version.cfg; rm -rf " UPGRADE_STORE "\n"
@@ -111,14 +119,15 @@ static const char check_parts[] =
 /* clang-format on */
 
 /*
- * Copies the site's files into the other release.  These are the files that the
- * release lacks: keys, the installer's configuration, dictionaries, functions
- * in C or Java.  Other libraries are left out, because they were built for the
- * old server.  Certificates and dolphin's update scripts replace those of the
- * archive, as with gs_upgradectl.  Each file is renamed when it is complete.
+ * A script that copies the site's own files into the other release. These are
+ * the files that the release lacks: keys, the installer's configuration,
+ * dictionaries, functions in C or Java. Other libraries are left out, because
+ * they were built for the old server. Certificates and dolphin's update scripts
+ * replace those of the archive, as with gs_upgradectl. Each file is copied
+ * under a temporary name and then renamed.
  *
- * $1 is "new", or "old" to copy back what the site has added or changed since.
- * $2 is the store.
+ * $1 is "new", or "old" to copy back what the site has added or changed since
+ * the first copy. $2 is the store's directory.
  */
 static const char copy_site_files[] =
     "to=$2/$1 list=$2/copied since=\n"
@@ -144,7 +153,7 @@ static const char retire_store[] =
 
 struct script_input {
 	const char *arguments[3];
-	int fd; /* read from its beginning; 0: none */
+	int fd; /* the script's stdin, read from its beginning; 0 for none */
 };
 
 static const struct script_input no_input;
@@ -240,7 +249,9 @@ upgrade_programs_read_release(const struct instance *instance,
 	return true;
 }
 
-/* Reads the release of the store in this directory below GAUSSHOME. */
+/*
+ * Reads the release of the unpacked programs in this directory below GAUSSHOME.
+ */
 static void
 upgrade_programs_read_staged(const struct instance *instance,
     const char *directory, struct upgrade_report *report)
@@ -313,9 +324,12 @@ upgrade_programs_stage(const struct instance *instance,
 	    "%.200s has no upgrade scripts (" ARCHIVE_SCRIPTS
 	    "): use the archive of all components, openGauss-All, or that of openGauss Lite",
 	    arguments->archive);
-	/* If the upgrade has already begun, this node has missed the copy of
-	 * the site's files.  Make it now, because the store is in use as soon
-	 * as it is published. */
+	/*
+	 * If the upgrade has already begun, this node has missed the step that
+	 * copies the site's own files into the new programs. Copy them now,
+	 * because the new programs may be used as soon as the store has its
+	 * final name.
+	 */
 	ok = archive.has_scripts &&
 	     fill_store(instance, &archive, state, report, why) &&
 	     (state.phase == UPGRADE_NONE ||
@@ -327,9 +341,11 @@ upgrade_programs_stage(const struct instance *instance,
 	return ok;
 }
 
-/* Checks that the other release's server accepts postgresql.conf.  If the trial
- * has no result, the upgrade continues: a standby restarts first, so a bad
- * setting shows there. */
+/*
+ * Checks that the other release's server accepts postgresql.conf. If the test
+ * is inconclusive, the upgrade continues: a standby restarts first, so a bad
+ * setting shows up there.
+ */
 static bool
 accept_settings(const struct instance *instance, bool to_new, struct why *why)
 {
@@ -348,9 +364,11 @@ accept_settings(const struct instance *instance, bool to_new, struct why *why)
 	return defect.kind == DEFECT_NONE;
 }
 
-/* Checks that the other release's programs can be moved into GAUSSHOME, and
- * accept postgresql.conf. They first get the site's keys and other
- * files. */
+/*
+ * Checks that the other release's programs can be moved into GAUSSHOME, and
+ * that they accept postgresql.conf. The site's keys and other files are first
+ * copied to them.
+ */
 static bool
 upgrade_programs_prepare(
     const struct instance *instance, bool to_new, struct why *why)
@@ -395,7 +413,10 @@ upgrade_programs_finish(const struct instance *instance,
 
 static struct cib cib;
 
-/* version() begins with "(openGauss 6.0.2 build". */
+/*
+ * Parses the server's row into the report. The release is taken from version(),
+ * which begins like "(openGauss 6.0.2 build".
+ */
 static bool
 read_server(void *context, const char *const columns[])
 {
@@ -411,8 +432,11 @@ read_server(void *context, const char *const columns[])
 	return true;
 }
 
-/* Reads the files first. The agent exchanges them only while no server runs, so
- * a server that answers afterwards is not older than they are. */
+/*
+ * Reads the installed files before it queries the server. The agent exchanges
+ * these files only while no server runs, so a server that answers afterwards is
+ * at least as new as the files that were read.
+ */
 void
 upgrade_node_observe(
     const struct instance *instance, struct upgrade_report *ret_report)
@@ -506,8 +530,10 @@ struct mode_change {
 	bool is_written;
 };
 
-/* Sets upgrade_mode, and repeats that until the server shows it.  The server
- * may skip a reload, and the primary may overwrite the file. */
+/*
+ * Sets upgrade_mode, and repeats that until the server shows the new value. The
+ * server may skip a reload, and the primary may overwrite postgresql.conf.
+ */
 static enum driver_verdict
 try_mode(void *context, struct why *why)
 {
@@ -553,8 +579,10 @@ run_task(const char *task, const struct cib_database *resource,
 		return false;
 	if (strcmp(task, UPGRADE_TASK_VERIFY) == 0)
 		return verify_node(&instance, state, why);
-	/* Refuse a stale task: that of an interrupted command may have waited
-	 * for the lock while the phase changed. */
+	/*
+	 * Refuse a stale task. The task of an interrupted command may have
+	 * waited for the lock while the upgrade entered another phase.
+	 */
 	if (memcmp(&state, &resource->upgrade, sizeof(state)) != 0)
 		return why_fail(why, "the upgrade is in another phase now");
 	if (strcmp(task, UPGRADE_TASK_MODE) == 0)
@@ -584,8 +612,9 @@ serve_task(const void *arguments, struct json *data, struct why *why)
 }
 
 /*
- * 0.6.0 sends "report DATABASE" or "TASK DATABASE STATE".  The output is the
- * report as JSON, or the reason for a failure.
+ * Formats the request as GaussHA 0.6.0 does: "report DATABASE" or "TASK
+ * DATABASE STATE". In that format the reply is the report as JSON, or the
+ * reason for a failure.
  */
 
 static void

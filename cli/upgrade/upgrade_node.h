@@ -21,13 +21,17 @@ struct why;
 void upgrade_node_observe(
     const struct instance *instance, struct upgrade_report *ret_report);
 
-/* Carries out --archive. */
+/*
+ * Implements gaussha upgrade --archive: unpacks the new release on this node.
+ */
 bool upgrade_node_stage(const struct arguments *arguments, struct why *why);
 
 struct upgrade_order {
 	const char *database;
-	/* These are not used for a report.  The state's format is that of
-	 * gauss/upgrade.h. */
+	/*
+	 * These two are used only for a task, not for a report. state has the
+	 * format of gauss/upgrade.h.
+	 */
 	const char *task, *state;
 };
 
@@ -40,7 +44,10 @@ struct upgrade_reply {
 	const char *mode, *release, *staged_release;
 };
 
-/* A node runs one task at a time, and a task has no data. */
+/*
+ * The remote commands that report a node's state and run a task on it. A node
+ * runs one task at a time, and the reply to a task has no data.
+ */
 extern const struct envelope_command upgrade_report_command;
 extern const struct envelope_command upgrade_task_command;
 
