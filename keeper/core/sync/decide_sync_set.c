@@ -248,10 +248,13 @@ explain_change(const struct sync_facts *facts, const struct rule *rule,
 static bool
 removes_members(const struct sync_facts *facts, const struct rule *rule)
 {
-	for (unsigned i = 0; i < facts->nstandbys; i++)
-		if (is_in_old_not_new(
-			facts->present, rule, facts->standbys[i].data.node))
-			return true;
+	const struct rule *present = facts->present;
+
+	for (unsigned g = 0; present != NULL && g < present->ngroups; g++)
+		for (unsigned i = 0; i < present->groups[g].nmembers; i++)
+			if (!rule_names(
+				rule, present->groups[g].members[i].node))
+				return true;
 	return false;
 }
 

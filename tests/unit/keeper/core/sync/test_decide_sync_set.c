@@ -145,6 +145,24 @@ alone_nobody_is_dropped(void)
 	    "this node is alone and may not continue alone yet: writes wait");
 }
 
+/* A node whose last report has no database is missing from the standbys. */
+static void
+alone_a_member_without_facts_is_not_dropped(void)
+{
+	struct sync_facts facts = a_trio();
+	struct why why;
+
+	CHECK(decide(&facts, &why) && rule_names(&present, 3));
+	facts.may_drop = false;
+	facts.nstandbys = 1;
+	CHECK(!decide(&facts, &why));
+	facts.nstandbys = 0;
+	facts.targets[0].least = 0;
+	CHECK(!decide(&facts, &why));
+	facts.may_drop = true;
+	CHECK(decide(&facts, &why) && IS_EQ(present.ngroups, 0));
+}
+
 static void
 no_cascade_no_build_no_unknown_data(void)
 {
@@ -340,6 +358,7 @@ CHECK_CASES(a_much_slower_standby_leaves_and_returns_below_a_lower_limit,
     a_lagging_standby_stays_in_the_set_but_is_not_added,
     below_the_least_writes_rather_stop,
     fewer_than_wanted_acknowledge_down_to_the_least, alone_nobody_is_dropped,
+    alone_a_member_without_facts_is_not_dropped,
     no_cascade_no_build_no_unknown_data, data_built_anew_is_another_member,
     every_zone_that_counts_holds_a_copy,
     a_zone_that_is_lost_is_done_without_down_to_the_least_of_all,
