@@ -35,6 +35,15 @@
  * - A foreign server streams under the name of a standby, and acknowledges in
  *   its place. The keeper detects that only after 10 s (syncrep_facts.h).
  * - A session lowers synchronous_commit for itself. No rule covers its commits.
+ *
+ * Positions are compared by term first, so a commit may be acknowledged only
+ * when its standbys have WAL of the primary's present term. A promoted standby
+ * ensures that, because all of its commits have its new term. A running primary
+ * that gets a new term may have older commits that still wait. Another node may
+ * have WAL of a term in between, and would seem to be ahead of a standby that
+ * has only those commits. So this primary closes its names before step 4, and
+ * step 5 waits until enough standbys have flushed WAL of the new term. This is
+ * the term barrier (sync/syncrep.h).
  */
 #ifndef KEEPER_CORE_PROMOTION_PROMOTION_H
 #define KEEPER_CORE_PROMOTION_PROMOTION_H

@@ -97,6 +97,9 @@ judge_promotion(struct database *database, struct moment now)
 	if (facts.is_forced)
 		promotion_cause_find(database, "", now, run->cause);
 	run->is_forced |= facts.is_forced;
+	run->was_primary =
+	    verdict.veto == PROMOTION_SAFE &&
+	    decide_promotion_candidate(&facts, database->self)->is_primary;
 	promotion_cause_detail(database, &verdict, now, &run->details);
 	handle_event(database,
 	    verdict.veto == PROMOTION_SAFE ? PROMOTION_MAY : PROMOTION_VETOED,
@@ -220,6 +223,11 @@ pursue_leasing(struct database *database, struct moment now)
 		why_set(&run->why, "waiting until the history is on the disk");
 		return;
 	}
+	if (!syncrep_may_take_term(database, run->term)) {
+		why_set(&run->why,
+		    "waiting until synchronous_standby_names matches no standby");
+		return;
+	}
 	why_set(
 	    &run->why, "waiting until a majority has echoed this node's lease");
 	if (node_lease_is_held(database->keeper, now) &&
@@ -231,8 +239,16 @@ pursue_leasing(struct database *database, struct moment now)
 static void
 acquire_lease(struct database *database, struct moment now)
 {
-	database->promotion_run.term = view_last_record(&database->view)->term;
-	database->promotion_run.lsn = database->observer.seen.state.lsn;
+	struct promotion_run *run = &database->promotion_run;
+
+	run->term = view_last_record(&database->view)->term;
+	run->lsn = database->observer.seen.state.lsn;
+	/*
+	 * A standby has no waiting commits, and the first grant has no earlier
+	 * one to compete with.
+	 */
+	if (!run->was_primary || run->from[0] == '\0')
+		syncrep_waive_term_barrier(database, run->term);
 	enter_possible_loss(database, now);
 	pursue_leasing(database, now);
 }

@@ -58,6 +58,7 @@ struct promotion_run {
 	 * this keeper knows.
 	 */
 	uint64_t known_term;
+	bool was_primary; /* the server ran as primary when it was judged */
 	bool is_given_up; /* the agent has stopped promoting */
 	bool is_writable;
 	struct moment writable_at; /* valid if is_writable */

@@ -275,6 +275,91 @@ compare_names(const struct database *database, char *ret_names, struct why *why)
 	return strcmp(names, setting) == 0 ? NAMING_DONE : NAMING_OUTDATED;
 }
 
+static bool
+are_names_closed(const struct database *database)
+{
+	return strcmp(database->observer.seen.sync_settings.names,
+		   DB_WORKER_NAMES_CLOSED) == 0;
+}
+
+void
+syncrep_waive_term_barrier(struct database *database, uint64_t term)
+{
+	database->syncrep.term_barrier.passed_term = term;
+}
+
+bool
+syncrep_may_take_term(const struct database *database, uint64_t term)
+{
+	return database->syncrep.term_barrier.passed_term == term ||
+	       lite_is_on(database) ||
+	       (observer_sees(database) && are_names_closed(database) &&
+		   !is_naming(database));
+}
+
+/*
+ * True if the names must stay closed. A restarted keeper does not know how the
+ * server got its term, so it applies the barrier whenever they are closed.
+ */
+static bool
+awaits_term_barrier(const struct database *database)
+{
+	return are_names_closed(database) &&
+	       database->syncrep.term_barrier.passed_term !=
+		   view_last_record(&database->view)->term;
+}
+
+/* The proof of the closed names writes WAL, which has the present term. */
+static void
+write_term_mark(struct database *database, struct moment now)
+{
+	struct term_barrier *barrier = &database->syncrep.term_barrier;
+	struct db_worker_request request = { .operation = DB_WORKER_NAME,
+		.names = DB_WORKER_NAMES_CLOSED,
+		.prove = true };
+	uint64_t term = view_last_record(&database->view)->term;
+
+	if (barrier->mark_term == term && barrier->mark.bytes != 0)
+		return;
+	barrier->mark_term = term;
+	barrier->mark = (struct lsn){ 0 };
+	barrier->request = observer_ask(database, &request, NAME_MS, now);
+}
+
+static void
+on_term_mark(struct database *database, const struct db_worker_answer *answer,
+    struct moment now)
+{
+	struct syncrep *syncrep = &database->syncrep;
+
+	syncrep->term_barrier.request = 0;
+	if (answer->outcome != DB_WORKER_DONE)
+		return;
+	syncrep->term_barrier.mark = answer->mark;
+	/* The promote action must not wait for standbys that are missing. */
+	syncrep->is_unproven = false;
+	if (!syncrep->waits_for_barrier)
+		first_commit_on_writable(database, now);
+}
+
+/* Returns true if enough standbys have flushed the mark, and notes that. */
+static bool
+pass_term_barrier(struct database *database, struct moment now)
+{
+	struct term_barrier *barrier = &database->syncrep.term_barrier;
+	const struct record *record = view_record(&database->view);
+	struct force_facts facts;
+
+	syncrep_facts_of_force(database, now, &facts);
+	if (barrier->mark_term != record->term ||
+	    !decide_sync_names_barrier(record_last_rule(record), barrier->mark,
+		facts.senders, facts.nsenders))
+		return false;
+	barrier->passed_term = record->term;
+	database->syncrep.sent_at = MOMENT_UNSET;
+	return true;
+}
+
 /*
  * Sets synchronous_standby_names to the record's last rule. The caller repeats
  * this until it succeeds.
@@ -296,6 +381,10 @@ set_names(struct database *database, struct moment now)
 			sync_settings_repair_close(database, now);
 		else
 			handle_event(database, RULE_CHANGE_CUT, now);
+		return;
+	}
+	if (awaits_term_barrier(database)) {
+		write_term_mark(database, now);
 		return;
 	}
 	if (compare_names(database, request.names, &syncrep->why) ==
@@ -412,6 +501,10 @@ syncrep_on_answer(struct database *database,
 {
 	struct syncrep *syncrep = &database->syncrep;
 
+	if (answer->id == syncrep->term_barrier.request) {
+		on_term_mark(database, answer, now);
+		return;
+	}
 	count_probe(syncrep, answer, now);
 	if (answer->outcome != DB_WORKER_DONE ||
 	    syncrep->step != RULE_CHANGE_NAMING)
@@ -583,6 +676,11 @@ advance_naming(struct database *database, struct moment now)
 		if (database->syncrep.step != RULE_CHANGE_NAMING)
 			return;
 		database->syncrep.why = why;
+	} else if (!is_naming(database) && awaits_term_barrier(database) &&
+		   !pass_term_barrier(database, now)) {
+		try_alternatives(database, now);
+		if (database->syncrep.step != RULE_CHANGE_NAMING)
+			return;
 	}
 	set_names(database, now);
 }
@@ -733,8 +831,7 @@ keep_closed(struct database *database, struct moment now)
 {
 	struct db_worker_request request = { .operation = DB_WORKER_NAME,
 		.names = DB_WORKER_NAMES_CLOSED };
-	bool is_closed = strcmp(database->observer.seen.sync_settings.names,
-			     DB_WORKER_NAMES_CLOSED) == 0;
+	bool is_closed = are_names_closed(database);
 
 	handle_event(database, RULE_CHANGE_CUT, now);
 	if ((is_closed && !sync_settings_repair_is_open(database)) ||

@@ -84,6 +84,18 @@ struct lite {
 	unsigned nobservations; /* observer.nseen when settled_at was set */
 };
 
+/*
+ * A primary that got its term while it ran keeps its names closed until the
+ * standbys have WAL of that term. promotion.h explains why.
+ */
+struct term_barrier {
+	/* The term that needs no barrier, or whose barrier has been passed. */
+	uint64_t passed_term;
+	uint32_t request; /* id of the request that writes the mark; 0: none */
+	uint64_t mark_term;
+	struct lsn mark; /* a WAL record of mark_term; 0: none yet */
+};
+
 struct syncrep {
 	enum rule_change_step step;
 	struct rule wanted;
@@ -134,6 +146,7 @@ struct syncrep {
 	/* The value of observer.nseen when the walsenders were last checked. */
 	unsigned nexamined;
 	struct lsn barrier;
+	struct term_barrier term_barrier;
 	struct lite lite;
 	struct moment sent_at, closed_bypass_at;
 	struct {
@@ -167,6 +180,15 @@ void syncrep_on_cut(struct database *database, struct moment now);
  */
 void syncrep_on_primary(
     struct database *database, bool is_in_place, struct moment now);
+
+/* Called for a grant that needs no term barrier. */
+void syncrep_waive_term_barrier(struct database *database, uint64_t term);
+
+/*
+ * True if the server may take this term, because it needs no term barrier or
+ * its names are closed. In lite mode the keeper does not close the names.
+ */
+bool syncrep_may_take_term(const struct database *database, uint64_t term);
 
 void syncrep_tick(struct database *database, struct moment now);
 

@@ -73,7 +73,10 @@ void
 judge_commit(const struct node *node, uint64_t end)
 {
 	const struct server *server = &node->server;
+	const struct wal_run *run = &server->wal.runs[server->wal.nruns - 1];
 
+	while (run > server->wal.runs && run->start >= end)
+		run--;
 	if (!world_has_member(node) && !may_serve_apart(node))
 		judge_violation(
 		    "S2: a server that is no node acknowledges a commit");
@@ -84,7 +87,7 @@ judge_commit(const struct node *node, uint64_t end)
 		judge_violation("S2: a replaced primary acknowledges a commit");
 	else if (!has_last_commit(node))
 		judge_violation("S1: an acknowledged commit is lost");
-	world.last_commit.run = server->wal.runs[server->wal.nruns - 1].id;
+	world.last_commit.run = run->id;
 	world.last_commit.term = server->term;
 	world.last_commit.end = end;
 	world.last_commit.at = world.now;

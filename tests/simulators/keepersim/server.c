@@ -205,6 +205,7 @@ end_promotion(struct node *node)
 {
 	struct server *server = &node->server;
 	struct wal *wal = &server->wal;
+	bool was_primary = server->role == ROLE_PRIMARY;
 
 	if (wal->nruns == sizeof(wal->runs) / sizeof(wal->runs[0]))
 		abort();
@@ -219,7 +220,10 @@ end_promotion(struct node *node)
 	troubles_on_promotion(node);
 	wal->runs[wal->nruns++] =
 	    (struct wal_run){ ++world.last_run, server->term, wal->end };
-	server->acknowledged = wal->end += RECORD_BYTES;
+	wal->end += RECORD_BYTES;
+	/* The commits of a running primary keep waiting in its new term. */
+	if (!was_primary)
+		server->acknowledged = wal->end;
 }
 
 /* Returns the highest position that k of these standbys have confirmed. */

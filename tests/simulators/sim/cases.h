@@ -23,6 +23,7 @@ enum cases_kind {
 	GRANT_2,  /* B was granted, and its keeper came anew */
 	GRANT_3,
 	STRAY_3, /* B is primary, A has strayed and refuses for C */
+	RIVAL_3, /* A still runs, after B was promoted and has failed */
 	FIRST_2, /* no record of the databases yet */
 	FIRST_3,
 	NAMES_2,       /* B has names from an earlier life */

@@ -49,6 +49,8 @@ sim_database_start(struct world *world, unsigned node)
 	db->was_refusing = 0;
 	db->reload_length = 0;
 	db->barrier_length = 0;
+	db->awaits_term = 0;
+	db->have_term = 0;
 	if (seam_left_out != SIM_NO_CLOSED_NAMES)
 		db->names = closed;
 	db->before = db->names;
@@ -113,6 +115,8 @@ sim_database_name(struct world *world, unsigned node, const struct rule *rule)
 		db->before = db->names;
 	db->lags |= those_who_lag(world, node);
 	db->reload_length = db->length;
+	db->awaits_term = 0;
+	db->have_term = 0;
 	db->names.is_open = 1;
 	db->names.k = (uint8_t)sim_rule_acks(rule);
 	db->names.s = 0;
@@ -121,6 +125,28 @@ sim_database_name(struct world *world, unsigned node, const struct rule *rule)
 			db->names.s |= (uint8_t)(1u << i);
 	sim_database_obeyed(world, node);
 	judge_opening(world, node);
+}
+
+/*
+ * Closes the names of a running primary before it gets a new term. A standby
+ * that connects later has a sender that knows it.
+ */
+void
+sim_database_close(struct world *world, unsigned node)
+{
+	struct sim_database *db = &world->nodes[node].db;
+	uint8_t older = SIM_OLD_SESSIONS;
+
+	db->awaits_term = seam_left_out != SIM_NO_TERM_BARRIER;
+	db->have_term = 0;
+	if (seam_left_out == SIM_NO_CLOSING)
+		return;
+	for (unsigned i = 0; i < world->nnodes; i++)
+		if (sim_database_may_receive(world, i, node))
+			older |= (uint8_t)(1u << i);
+	db->lags |= those_who_lag(world, node) & older;
+	db->names = closed;
+	sim_database_obeyed(world, node);
 }
 
 /* A statement that began before does not ask either, until it ends. */
@@ -192,6 +218,12 @@ sim_database_receive(struct world *world, unsigned node, unsigned from)
 	struct sim_database *to = &world->nodes[node].db,
 			    *of = &world->nodes[from].db;
 
+	/* The keeper's restore point follows the commits of earlier terms. */
+	if (of->awaits_term &&
+	    (to->length == of->length || of->log[to->length] == of->term)) {
+		to->known = of->term;
+		of->have_term |= (uint8_t)(1u << node);
+	}
 	if (to->length < of->length) {
 		to->log[to->length] = of->log[to->length];
 		to->length++;
@@ -226,6 +258,8 @@ sim_database_built(struct world *world, unsigned node)
 	to->known = of->known;
 	to->data = (uint8_t)(1 + ++to->builds);
 	to->building = 0;
-	for (unsigned i = 0; i < world->nnodes; i++)
+	for (unsigned i = 0; i < world->nnodes; i++) {
 		world->nodes[i].db.confirmed[node] = 0;
+		world->nodes[i].db.have_term &= (uint8_t) ~(1u << node);
+	}
 }

@@ -129,7 +129,8 @@ static bool
 is_waiting(const struct sim_node *node)
 {
 	return node->change == RULE_CHANGE_ENFORCING ||
-	       node->change == RULE_CHANGE_WAITING;
+	       node->change == RULE_CHANGE_WAITING ||
+	       (node->change == RULE_CHANGE_NAMING && node->db.awaits_term);
 }
 
 static bool
@@ -180,7 +181,8 @@ put_naming(struct list *list, unsigned n)
 	    !happen_is_leak_new(list->world, n) &&
 	    happen_is_unfinished(list->world, n))
 		put(list, SIM_FOUND, n, 0, 0);
-	if (node->change == RULE_CHANGE_NAMING)
+	if (node->change == RULE_CHANGE_NAMING &&
+	    !happen_awaits_term(list->world, n))
 		put(list, SIM_NAME, n, 0, 0);
 	if (node->change == RULE_CHANGE_ENFORCING &&
 	    happen_is_in_force(list->world, n))

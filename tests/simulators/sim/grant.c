@@ -253,16 +253,29 @@ grant_refusal(const struct world *world, unsigned node)
 	return decide_refusal(&facts);
 }
 
+/* follow_primary() waits until a running primary has the record's term. */
+static bool
+lacks_term(const struct world *world, const struct record *record)
+{
+	const struct sim_database *db =
+	    &world->nodes[record->primary.node - 1].db;
+
+	return db->primary && db->term < record->term;
+}
+
 unsigned
 grant_follow(const struct world *world, unsigned node)
 {
 	const struct sim_node *of = &world->nodes[node];
+	const struct record *record = view_record(&of->view);
 
 	switch (grant_refusal(world, node)) {
 	case REFUSAL_STAYS:
 		break;
 	case REFUSAL_FOLLOWS:
-		return view_record(&of->view)->primary.node - 1;
+		if (lacks_term(world, record))
+			break;
+		return record->primary.node - 1;
 	case REFUSAL_ENDS:
 		return SIM_ANYBODY;
 	}

@@ -94,6 +94,22 @@ happen_is_past_barrier(const struct world *world, unsigned node)
 	    position_of(db->barrier_length), senders, n);
 }
 
+bool
+happen_awaits_term(const struct world *world, unsigned node)
+{
+	const struct sim_database *db = &world->nodes[node].db;
+	const struct record *record = view_record(&world->nodes[node].view);
+	struct sender_fact senders[SIM_NODES];
+	unsigned n = senders_of(world, node, senders);
+
+	for (unsigned i = 0; i < n; i++)
+		senders[i].flushed =
+		    position_of(db->have_term >> (senders[i].node - 1) & 1);
+	return db->awaits_term &&
+	       !decide_sync_names_barrier(
+		   record_last_rule(record), position_of(1), senders, n);
+}
+
 static const char *
 name_of(uint32_t node)
 {

@@ -19,6 +19,8 @@ enum happen_loss {
 
 bool happen_is_unfinished(const struct world *world, unsigned node);
 bool happen_is_in_force(const struct world *world, unsigned node);
+/* True if too few standbys have the term that this running primary got. */
+bool happen_awaits_term(const struct world *world, unsigned node);
 bool happen_is_past_barrier(const struct world *world, unsigned node);
 
 /* May a node's data be thrown away, to be built anew from another? */

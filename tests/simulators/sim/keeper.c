@@ -239,8 +239,10 @@ promote(struct world *world, unsigned node)
 
 	judge_telling(world, node);
 	of->db.signal = of->granted;
-	if (of->db.primary)
-		sim_database_promote(world, node);
+	if (!of->db.primary)
+		return;
+	sim_database_close(world, node);
+	sim_database_promote(world, node);
 }
 
 static void

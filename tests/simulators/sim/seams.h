@@ -53,6 +53,8 @@ enum seam {
 	SIM_NO_EXCEPTION,
 	SIM_NO_RELIEF_RULE,
 	SIM_NO_WITNESSES,
+	SIM_NO_CLOSING,
+	SIM_NO_TERM_BARRIER,
 };
 
 extern enum seam seam_left_out;

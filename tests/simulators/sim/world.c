@@ -121,6 +121,26 @@ let_a_stray(struct world *world)
 		abort();
 }
 
+static void
+let_b_fail(struct world *world)
+{
+	static const struct sim_event events[] = {
+		{ .kind = SIM_WRITE },
+		{ .kind = SIM_GRANT, .a = 1, .b = 6, .c = 0x14 },
+		{ .kind = SIM_LEASE, .a = 1 },
+		{ .kind = SIM_FIND_SIGNAL, .a = 1 },
+		{ .kind = SIM_WRITE, .a = 1 },
+		{ .kind = SIM_RESTART, .a = 1 },
+	};
+
+	world->budget.writes = 2;
+	world->budget.grants = 1;
+	all_of(world, events, sizeof(events) / sizeof(events[0]));
+	if (!world->nodes[0].db.primary || world->nodes[1].db.primary ||
+	    world->nodes[1].db.log[0] != 2)
+		abort();
+}
+
 void
 sim_world_remember_refusals(struct world *world)
 {
@@ -181,4 +201,6 @@ sim_world_init(
 		grant_to_b(world);
 	if (beginning == SIM_WITH_STRAY)
 		let_a_stray(world);
+	if (beginning == SIM_WITH_RIVAL)
+		let_b_fail(world);
 }

@@ -51,6 +51,9 @@ struct sim_database {
 	uint8_t lags;  /* senders and sessions that still act by before */
 	uint8_t leaks; /* a setting lets it acknowledge without asking */
 	uint8_t reload_length, barrier_length;
+	/* It got its term while it ran, and its names are still closed. */
+	uint8_t awaits_term;
+	uint8_t have_term; /* the standbys that have WAL of that term */
 	struct sim_names names, before;
 	uint8_t confirmed[SIM_NODES]; /* log that walsender i has heard of */
 	/* The keeper's memory of calls to refuse: of one view, the record's
@@ -136,6 +139,9 @@ enum sim_beginning {
 	/* Three nodes, B is primary by the rule 1 of A and C; A has a commit
 	 * that nobody acknowledged and cannot follow, but refuses for C. */
 	SIM_WITH_STRAY,
+	/* A runs with a commit that waits. B was promoted by the rule 1 of C,
+	 * has written a commit, and is a standby again. */
+	SIM_WITH_RIVAL,
 	SIM_WITH_LIFE, /* databases from before there were keepers, all standbys
 			*/
 };
@@ -189,6 +195,7 @@ void sim_database_start(struct world *world, unsigned node);
 void sim_database_promote(struct world *world, unsigned node);
 void sim_database_name(
     struct world *world, unsigned node, const struct rule *rule);
+void sim_database_close(struct world *world, unsigned node);
 void sim_database_obeyed(struct world *world, unsigned node);
 void sim_database_repair(struct world *world, unsigned node);
 bool sim_database_may_acknowledge(

@@ -365,7 +365,80 @@ commits_that_are_given_up_twice_are_kept(void)
 	script_run(&config, promote_both_lines_in_turn);
 }
 
-CHECK_CASES(commits_that_are_given_up_twice_are_kept,
+/*
+ * While the primary's commits wait, a standby is promoted beside it, writes WAL
+ * and fails. The primary gets the next term, and the other standby, which is
+ * returned, receives the WAL before that term and no more.
+ */
+static struct node *
+overtake_running_primary(void)
+{
+	struct request ask = { .kind = REQUEST_GRANT_ASK,
+		.deadline_ms = SOON_MS };
+	const struct server *primary = &cast.primary->server;
+	struct node *rival = cast.standbys[0], *standby = cast.standbys[1];
+	const struct promotion_run *run =
+	    &rival->keeper.databases.all[0].promotion_run;
+	uint64_t term = primary->term;
+	struct answer answer;
+
+	world.unscheduled = world.members;
+	standby->server.lags_until = NEVER;
+	CHECK(AWAIT(rival->server.wal.end > standby->server.wal.end));
+	rival->server.lags_until = NEVER;
+	(void)faults_command(rival, &ask, &answer);
+	CHECK_EQ(answer.kind, ANSWER_WAITING);
+	CHECK(AWAIT(run->step == PROMOTION_PROMOTING));
+	server_promote(rival, run->term);
+	CHECK(AWAIT(server_is_primary(rival)));
+	server_kill(rival);
+	CHECK(
+	    AWAIT(primary->term == term + 2 && standby->server.source != NULL));
+	standby->server.wal.end =
+	    primary->wal.runs[primary->wal.nruns - 1].start;
+	rival->server.lags_until = 0;
+	world_pass(REPORTED_MS);
+	return standby;
+}
+
+static void
+lose_overtaken_primary(void)
+{
+	struct node *standby = overtake_running_primary();
+
+	node_power_off(cast.primary, NEVER);
+	standby->server.lags_until = 0;
+	world.unscheduled = 0;
+	CHECK(AWAIT(script_standby_serves()));
+	node_boot_in(cast.primary, 0);
+}
+
+static void
+restart_keeper_of_overtaken_primary(void)
+{
+	struct node *standby = overtake_running_primary();
+	uint64_t acknowledged = cast.primary->server.acknowledged;
+
+	node_kill_keeper(cast.primary, 0);
+	CHECK(STAYS(cast.primary->server.acknowledged == acknowledged, 10000));
+	CHECK_LT(acknowledged, standby->server.wal.end);
+	standby->server.lags_until = 0;
+	CHECK(AWAIT(script_serves(cast.primary)));
+	CHECK(script_primary_lives());
+	world.unscheduled = 0;
+}
+
+static void
+old_commits_wait_until_a_standby_has_the_new_term(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, lose_overtaken_primary);
+	script_run(&config, restart_keeper_of_overtaken_primary);
+}
+
+CHECK_CASES(old_commits_wait_until_a_standby_has_the_new_term,
+    commits_that_are_given_up_twice_are_kept,
     a_standby_whose_announced_stop_never_comes_gets_its_score_again,
     a_standby_whose_name_is_unknown_leaves_the_rule,
     walsenders_that_missed_a_reload_get_another_one,
