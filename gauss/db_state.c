@@ -4,7 +4,10 @@
 #include <stddef.h>
 #include <string.h>
 
-/* openGauss's own words, used for both printing and parsing. */
+/*
+ * Returns the role's name as openGauss spells it. db_role_parse() relies on
+ * that.
+ */
 
 const char *
 db_role_text(enum role role)
@@ -37,7 +40,10 @@ db_role_parse(const char *word)
 	return ROLE_UNKNOWN;
 }
 
-/* openGauss's own words, used for both printing and parsing. */
+/*
+ * Returns the state's name as openGauss spells it. db_state_parse() relies on
+ * that.
+ */
 
 const char *
 db_state_text(enum db_state state)
@@ -77,7 +83,10 @@ db_state_parse(const char *word)
 	return DB_STATE_UNKNOWN;
 }
 
-/* openGauss's own words, used for both printing and parsing. */
+/*
+ * Returns the reason's text as openGauss spells it. db_detail_parse() relies on
+ * that.
+ */
 
 const char *
 db_detail_text(enum detail detail)

@@ -69,8 +69,10 @@ enum detail db_detail_parse(const char *word);
 
 const char *db_detail_text(enum detail detail);
 
-/* Returns true if only a rebuild can make the instance a standby again; false
- * for a lost connection. */
+/*
+ * Returns true if this reason means that only a rebuild can make the instance a
+ * standby again. A lost connection, for example, needs no rebuild.
+ */
 bool db_detail_needs_build(enum detail detail);
 
 #endif

@@ -19,25 +19,44 @@
 enum content {
 	CONTENT_UNSEEN, /* not examined, or the examination failed */
 
-	/* The next three prove that no acknowledged commit is lost. */
+	/*
+	 * With the next three values, overwriting the data is proven to lose no
+	 * acknowledged commit.
+	 */
 	CONTENT_NONE,      /* missing, empty, or left by an unfinished build */
 	CONTENT_CONTAINED, /* the primary has all of this data */
 	/*
-	 * Has more WAL than the primary, but no client got an acknowledgement
-	 * for it.
+	 * The data has more WAL than the primary, but no commit in that WAL was
+	 * acknowledged to a client.
 	 */
 	CONTENT_UNACKNOWLEDGED,
 
-	CONTENT_UNPROVEN,       /* a database, and no more is known */
+	/*
+	 * The data is a database, but whether the primary has all of its
+	 * commits is unknown.
+	 */
+	CONTENT_UNPROVEN,
 	CONTENT_OTHER_DATABASE, /* it has another system identifier */
-	CONTENT_STRANGER,       /* never followed a primary of this cluster */
-	/* Written under a primary that is not in this cluster's history. */
+	/* The data has never been replicated from a primary of this cluster. */
+	CONTENT_STRANGER,
+	/*
+	 * The data was written under a primary that is not among this cluster's
+	 * recorded primaries.
+	 */
 	CONTENT_OTHER_HISTORY,
-	/* Predates a promotion that may have lost commits. */
+	/*
+	 * The data is from before a promotion that may have lost commits, so it
+	 * may be their only copy.
+	 */
 	CONTENT_AFTER_LOSS,
-	CONTENT_OUTSIDE,      /* its server was started or changed by hand */
-	CONTENT_OTHER_REGION, /* from before the other region took over */
-	CONTENT_SUPERSEDED,   /* from before a restore */
+	CONTENT_OUTSIDE, /* its server was started or changed by hand */
+	/*
+	 * The data is from before the cluster of the other region (site) took
+	 * over the primary role.
+	 */
+	CONTENT_OTHER_REGION,
+	/* The data is from before the database was restored from a backup. */
+	CONTENT_SUPERSEDED,
 	CONTENT_ACKNOWLEDGED, /* acknowledged commits that the primary lacks */
 };
 
@@ -55,8 +74,10 @@ struct overwrite_facts {
 
 enum overwrite {
 	OVERWRITE_REFUSED, /* leave the data as it is */
-	/* Rename the data first. If that fails, decide again without
-	 * can_keep. */
+	/*
+	 * Keep the old data by renaming it. If the rename fails, call
+	 * decide_overwrite() again with can_keep set to false.
+	 */
 	OVERWRITE_KEEP,
 	OVERWRITE_ALLOWED,
 };
@@ -66,7 +87,10 @@ enum overwrite decide_overwrite(const struct overwrite_facts *facts);
 /* Returns true if no acknowledged commit can be lost with such data. */
 bool decide_overwrite_is_proof(enum content content);
 
-/* Returns the end of a sentence that begins with "its data". */
+/*
+ * Describes the content for a message to the user. The text continues a
+ * sentence that begins with "its data".
+ */
 const char *decide_overwrite_text(enum content content);
 
 #endif

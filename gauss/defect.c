@@ -106,8 +106,11 @@ decide_defect_rank(enum defect_kind kind)
 	return kinds[kind].harms_clients ? 2 : 1;
 }
 
-/* A primary that loses its certificate keeps its role: its sessions continue,
- * and an administrator is probably replacing the file. */
+/*
+ * A primary does not hand over if its TLS certificate becomes unusable after
+ * the promotion: its sessions continue, and an administrator is probably
+ * replacing the file.
+ */
 bool
 decide_defect_hands_over(
     enum defect_kind kind, int64_t lasted_ms, bool had_it_as_standby)

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * defect.h - the reasons why a node could not serve.
- */
+/* defect.h - defects: the reasons why a node could not serve as the primary. */
 #ifndef GAUSS_DEFECT_H
 #define GAUSS_DEFECT_H
 
@@ -24,8 +22,12 @@ struct why;
  */
 enum defect_kind {
 	DEFECT_NONE,
-	DEFECT_DEVICE,    /* the quorum device does not run */
-	DEFECT_DAMAGE,    /* as DEFECT_START, but a rebuild repairs it */
+	DEFECT_DEVICE, /* the quorum device does not run */
+	/*
+	 * The server would not start again because its data is damaged. A
+	 * rebuild repairs that.
+	 */
+	DEFECT_DAMAGE,
 	DEFECT_START,     /* the running server would not start again */
 	DEFECT_TLS,       /* clients that require TLS cannot connect */
 	DEFECT_DIRECTORY, /* a directory with data is missing */
@@ -35,7 +37,8 @@ enum defect_kind {
 	DEFECT_FAILED,   /* the last start has failed */
 	/*
 	 * Standbys could not follow this node as the primary, because of its
-	 * max_locks_per_transaction or max_replication_slots; since 0.7.0.
+	 * max_locks_per_transaction or max_replication_slots. This kind exists
+	 * since GaussHA 0.7.0.
 	 */
 	DEFECT_LIMITS,
 	DEFECT_UNKNOWN, /* a kind that only a newer GaussHA version knows */
@@ -78,7 +81,7 @@ unsigned decide_defect_rank(enum defect_kind kind);
 bool decide_defect_hands_over(
     enum defect_kind kind, int64_t lasted_ms, bool had_it_as_standby);
 
-/* Returns the word for JSON and metrics. */
+/* Returns the name of this kind of defect, as shown in JSON and metrics. */
 const char *decide_defect_text(enum defect_kind kind);
 
 const char *decide_defect_remedy(enum defect_kind kind);
@@ -101,8 +104,11 @@ void decide_defect_why(
  */
 struct defect_file {
 	struct defect worst;
-	/* The last result of conf_trial_run(), and the hash of the settings and
-	 * programs for which it is valid (see struct requirements). */
+	/*
+	 * The last result of having gaussdb check postgresql.conf
+	 * (conf_trial_run()). The result is valid as long as the settings and
+	 * programs have the hash `stamp` (see struct requirements).
+	 */
 	struct defect trial;
 	uint32_t stamp;
 	/*
@@ -112,7 +118,10 @@ struct defect_file {
 	uint32_t repeat_s;
 };
 
-/* A missing or damaged file reads as no defect and no trial. */
+/*
+ * Reads RESOURCE.defect. If the file is missing or damaged, *ret_file shows no
+ * defect and no earlier check of postgresql.conf.
+ */
 void defect_file_read(
     const char *directory, const char *resource, struct defect_file *ret_file);
 

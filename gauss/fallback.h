@@ -21,8 +21,8 @@ struct wire_out;
 #define FALLBACK_BYTES_MAX 512
 
 /*
- * Tells which changes of gaussha set the agent had to undo to start the server.
- * `lacking` and `last` are lists of setting names, separated by commas.
+ * Tells which changes of "gaussha set" the agent had to undo to start the
+ * server. `lacking` and `last` are lists of setting names, separated by commas.
  */
 struct fallback {
 	/* Changed settings that the running server was started without. */
@@ -35,7 +35,7 @@ struct fallback {
 	int64_t last_s;
 	char last[FALLBACK_NAMES_MAX];
 	/*
-	 * The last server was started with changes of gaussha set that no
+	 * The last server was started with changes of "gaussha set" that no
 	 * earlier start had tested. This flag is not sent to other nodes.
 	 */
 	bool is_on_trial;
@@ -43,7 +43,10 @@ struct fallback {
 
 void fallback_put(struct wire_out *out, const struct fallback *fallback);
 
-/* Invalid input reads as no notice. */
+/*
+ * Decodes a struct fallback. Invalid input gives an empty one, as if no change
+ * had been undone.
+ */
 void fallback_get(struct wire_in *in, struct fallback *ret_fallback);
 
 #endif

@@ -272,11 +272,17 @@ struct instance_location {
 	const char *datadir, *gausshome;
 	unsigned port;
 	uid_t uid;
-	bool has_programs; /* the installation was checked before */
+	/*
+	 * openGauss's programs in GAUSSHOME were checked before, so skip that
+	 * check.
+	 */
+	bool has_programs;
 };
 
-/* Reads the settings while a child process checks the installation. An error of
- * the installation takes precedence. */
+/*
+ * Reads the settings while a child process checks openGauss's programs in
+ * GAUSSHOME. If both fail, the error about the programs is returned.
+ */
 static enum ocf_status
 inspect_datadir(const struct instance_location *location,
     struct instance *instance, struct why *why)

@@ -89,9 +89,9 @@ enum ocf_status instance_open_leniently(const char *datadir,
     struct instance *ret_instance, struct why *ret_problem);
 
 /*
- * As instance_open_leniently(), but does not check the installation, because
- * its disk may hang. For the keeper, which must not block; the agent has
- * checked the installation before.
+ * As instance_open_leniently(), but does not check openGauss's programs in
+ * GAUSSHOME, because their disk may hang. The keeper uses this, because it must
+ * not block; the agent has checked the programs before.
  */
 enum ocf_status instance_open_registered(const char *datadir,
     const char *gausshome, unsigned port, uid_t uid,

@@ -22,12 +22,16 @@ struct monitor_note {
 	 */
 	char obstacle[256];
 	uint32_t copied_kb; /* progress of the current build */
-	unsigned tries;     /* builds since the server last streamed */
+	/*
+	 * The number of rebuilds that were tried since the standby last
+	 * streamed WAL.
+	 */
+	unsigned tries;
 };
 
 /*
- * These two pure functions encode and decode a note. Invalid input reads as an
- * empty note.
+ * These two pure functions encode and decode a struct monitor_note. Invalid
+ * input gives an empty one.
  */
 size_t monitor_note_put(
     unsigned char buf[MONITOR_NOTE_BYTES_MAX], const struct monitor_note *note);

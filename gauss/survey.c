@@ -310,8 +310,10 @@ note_settings(const struct instance *instance,
 	}
 }
 
-/* Lists a deleted socket file as pending, because only a restart creates it
- * again. */
+/*
+ * If the file of the server's unix socket was deleted, adds it to the list of
+ * settings that need a restart, because only a restart creates the file again.
+ */
 static void
 note_lost_socket(const struct instance *instance, struct survey *survey)
 {

@@ -24,8 +24,8 @@ struct session;
 struct why;
 
 /*
- * A survey reads the running server's settings, and detects those that differ
- * from postgresql.conf until a restart.
+ * The functions below read the running server's settings, and detect those that
+ * differ from postgresql.conf until a restart.
  */
 
 #define RUNNING_SETTINGS_MAX     512
@@ -39,9 +39,10 @@ struct running_setting {
 	 * started, and whether they set it now.
 	 */
 	bool was_in_file, is_in_file;
-	char fallback[256]; /* the default, if was_in_file */
-	char written[256];  /* the value at the next start, or "" */
-	char choices[128];  /* an enum's values, with blanks between them */
+	/* The setting's default value; known only if was_in_file is set. */
+	char fallback[256];
+	char written[256]; /* the value at the next start, or "" */
+	char choices[128]; /* an enum's values, with blanks between them */
 	enum setting_change change;
 };
 
@@ -93,12 +94,22 @@ struct survey {
 	 * are waiting; otherwise 0. */
 	int64_t replay_ms;
 	uint32_t delay_ms; /* recovery_min_apply_delay */
-	bool is_made;      /* if false, the other members are undefined */
-	uint8_t number;    /* sequence number, which wraps around */
+	/*
+	 * The facts in this structure were collected; if false, the other
+	 * members are undefined.
+	 */
+	bool is_made;
+	/*
+	 * A sequence number, which the keeper increments for each new
+	 * collection of these facts. It wraps around.
+	 */
+	uint8_t number;
 	bool is_read_only; /* default_transaction_read_only */
-	/* After a restart max_locks_per_transaction would be lower than now,
-	 * or, on a standby, lower than the primary's, so that it would not
-	 * start. */
+	/*
+	 * After a restart, max_locks_per_transaction would be lower than now
+	 * or, on a standby, lower than the primary's. A standby with a lower
+	 * value than its primary's does not start.
+	 */
 	bool lowers_locks;
 	/* Disk usage of the fullest file system with data; see volumes.h. */
 	uint8_t used_percent;
@@ -107,8 +118,12 @@ struct survey {
 	char pending[SURVEY_PENDING_MAX];
 	char peers[SURVEY_PEERS_MAX]; /* remote hosts of replconninfo1..8 */
 	struct fingerprint fingerprint;
-	bool is_replay_paused;      /* see sessions/recovery.h */
-	struct wal_archive archive; /* of a primary with archive_mode=on */
+	bool is_replay_paused; /* see sessions/recovery.h */
+	/*
+	 * The WAL that waits to be archived; only for a primary with
+	 * archive_mode=on.
+	 */
+	struct wal_archive archive;
 	struct wal_usage wal;
 	struct slots slots;
 	/*

@@ -212,7 +212,10 @@ switch_part(const char *name, const int fds[DIRECTORIES], bool to_new)
 	       move_part(name, fds[OLD], fds[HOME]);
 }
 
-/* Returns 0 or an errno. */
+/*
+ * Puts the new or the old version of all of openGauss's directories into
+ * GAUSSHOME. Returns 0 or an errno.
+ */
 static int
 switch_parts(const struct instance *instance, bool to_new)
 {
@@ -287,8 +290,9 @@ upgrade_store_switch(const struct instance *instance,
 }
 
 /*
- * Creates the file new-formats. Errors are ignored, because they must not
- * prevent the start of the server.
+ * Creates the file "new-formats", which records that the server has written
+ * data that the old openGauss version cannot read. Errors are ignored, because
+ * they must not prevent the start of the server.
  */
 static void
 note_new_formats(const struct instance *instance)
@@ -331,7 +335,10 @@ upgrade_store_has_new_formats(const struct instance *instance)
 
 #define OM_VERSION "upgrade_version"
 
-/* gs_om stores "openGauss-Server-7.0.0-RC1" as "7.0.0". */
+/*
+ * Keeps only the number of the release's name, because openGauss's own tools
+ * (gs_om) store "openGauss-Server-7.0.0-RC1" as "7.0.0".
+ */
 bool
 upgrade_convert_version(const char *text, char ret_text[UPGRADE_VERSION_MAX])
 {
@@ -362,7 +369,7 @@ find_old_version(
 	return upgrade_convert_version(text, ret_current) ? number : 0;
 }
 
-/* Returns 0 or -errno. */
+/* Writes the text to bin/upgrade_version. Returns 0 or -errno. */
 static int
 write_version(const struct instance *instance, const char *text)
 {

@@ -35,7 +35,10 @@ enum upgrade_phase {
 	UPGRADE_COMPLETING, /* the remaining catalog scripts run */
 	/* Waits for the administrator to commit or undo the upgrade. */
 	UPGRADE_APPLIED,
-	/* committed, but some node still has upgrade_mode set. */
+	/*
+	 * The upgrade is committed, but some node still has the setting
+	 * upgrade_mode on.
+	 */
 	UPGRADE_COMMITTED,
 	/* The scripts of UPGRADE_COMPLETING are rolled back. */
 	UPGRADE_UNDOING,
@@ -44,10 +47,14 @@ enum upgrade_phase {
 	 * rolled back.
 	 */
 	UPGRADE_REVERTING,
-	/* undone, but some node still has upgrade_mode set. */
+	/*
+	 * The upgrade is undone, but some node still has the setting
+	 * upgrade_mode on.
+	 */
 	UPGRADE_UNDONE,
 	/*
-	 * All catalog scripts run, because the programs were replaced by hand.
+	 * The programs were replaced by hand, without an upgrade of the
+	 * catalog. All catalog scripts now run to repair that.
 	 */
 	UPGRADE_REPAIRING,
 	UPGRADE_INVALID,

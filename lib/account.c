@@ -108,8 +108,10 @@ write_cache(const struct account_query *query, const char *text, size_t length)
 	close(fd);
 }
 
-/* Returns false if another process is running the same query and a cached
- * result exists. */
+/*
+ * Returns true if this process should query the name services. It need not if
+ * another process is running the same query and a cached result exists.
+ */
 static bool
 may_ask(const struct account_query *query, bool is_cached)
 {

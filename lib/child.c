@@ -222,9 +222,9 @@ keep_only(int *const keep[], unsigned nkeep)
 }
 
 /*
- * In the intermediate process: forks again, and exits with 0 or the errno.
- * Returns only in the new process. The process name is set before the fork, so
- * that it is in effect when child_detach() returns to its caller.
+ * Runs in the first child of a double fork: forks again, and exits with 0 or
+ * the errno. Returns only in the second child. The process name is set before
+ * the fork, so that it is in effect when child_detach() returns to its caller.
  */
 static void
 fork_orphan(const char *name)

@@ -19,7 +19,7 @@ enum field_kind {
 	FIELD_FLAG,     /* bool */
 	FIELD_NUMBER,   /* an integer of any size */
 	FIELD_PERCENT,  /* int, -1 for unknown */
-	FIELD_ENUM,     /* an enumerator, in JSON its text */
+	FIELD_ENUM,     /* an enumerator; JSON shows its name */
 	FIELD_TEXT,     /* an array of char */
 	FIELD_POSITION, /* struct lsn */
 };

@@ -19,12 +19,14 @@ struct ip {
 };
 
 /*
- * Accepts numeric addresses without a zone. Does not change ret_ip on failure.
+ * Parses a numeric IP address, which must not have a zone such as "%eth0". Does
+ * not change *ret_ip on failure.
  */
 bool ip_parse(const char *text, struct ip *ret_ip);
 
 /*
- * bytes are in network order. Returns false if size does not match the family.
+ * Makes an address from bytes in network order. Returns false if `size` does
+ * not match the family.
  */
 bool ip_from_bytes(
     int family, const void *bytes, size_t size, struct ip *ret_ip);

@@ -159,7 +159,10 @@ nlmsg_open(struct nlmsg_socket *netlink, int protocol, uint32_t groups,
 		nlmsg_close(netlink);
 		return false;
 	}
-	/* With strict checking, newer kernels filter a dump by the request. */
+	/*
+	 * Turn on strict checking, with which newer kernels list only the
+	 * entries that match the request.
+	 */
 	(void)setsockopt(
 	    netlink->fd, SOL_NETLINK, NETLINK_GET_STRICT_CHK, &on, sizeof(on));
 	return true;

@@ -35,7 +35,10 @@ process_reset_signals(void)
 	sigprocmask(SIG_SETMASK, &none, NULL);
 }
 
-/* For a kernel without close_range(). */
+/*
+ * Closes the descriptors from `first` on one by one, for a kernel without
+ * close_range().
+ */
 static void
 close_each_from(int first)
 {
@@ -161,7 +164,9 @@ parse_pid(const char **text)
 	return number;
 }
 
-/* name is an entry of /proc. Its file stat has "PID (NAME) STATE PARENT GROUP".
+/*
+ * Reads the file /proc/NAME/stat, which begins with "PID (COMMAND) STATE PARENT
+ * GROUP".
  */
 static bool
 read_process(int proc_fd, const char *name, struct process *ret_process)

@@ -86,7 +86,7 @@ enum spawn_step {
 	SPAWN_EXEC,
 };
 
-/* The message in the pipe. */
+/* What a child that fails before exec writes into the pipe to its parent. */
 struct spawn_failure {
 	enum spawn_step step;
 	int error; /* errno */

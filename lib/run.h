@@ -29,10 +29,11 @@ struct foreign_file {
 };
 
 /*
- * Checks the directory home, its bin and lib, and the program in its bin.
- * Returns false and the first of them that belongs to a local account other
- * than root and uid, because this account could then run any program as uid.
- * Missing files and owners without an account are accepted.
+ * Checks who owns the directory `home`, its subdirectories bin and lib, and
+ * bin/PROGRAM. Returns false if one belongs to a local account other than root
+ * and `uid`, because this account could then run any program as `uid`.
+ * *ret_stranger is the first such file. Missing files and owners without an
+ * account are accepted.
  */
 bool run_home_is_safe(const char *home, const char *program, uid_t uid,
     struct foreign_file *ret_stranger);
@@ -47,9 +48,9 @@ struct run {
 	const char *const *env;
 	const char *directory; /* working directory; NULL: unchanged */
 	/*
-	 * The directory of the installation, such as GAUSSHOME, that has
-	 * argv[0] in its bin. The program then runs only if run_home_is_safe()
-	 * allows it, and never as root. NULL for a program of the system.
+	 * A directory such as GAUSSHOME whose subdirectory bin contains
+	 * argv[0]. The program then runs only if run_home_is_safe() allows it,
+	 * and never as root. NULL for a program of the system.
 	 */
 	const char *home;
 	/* user to run as, with gid and the user's groups; 0: no change */

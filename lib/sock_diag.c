@@ -130,8 +130,8 @@ destroy_socket(const struct nlmsg *msg, void *context)
 		return;
 	head.sdiag_family = found.idiag_family;
 	/*
-	 * The id includes the kernel's cookie, so only this very socket is
-	 * destroyed.
+	 * The socket's id includes the kernel's unique cookie, so a later
+	 * socket with the same addresses is not destroyed.
 	 */
 	head.id = found.id;
 	nlmsg_begin(&request, SOCK_DESTROY, NLM_F_ACK, &head, sizeof(head));

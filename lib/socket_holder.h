@@ -31,7 +31,10 @@ int socket_holder_find(const char *name, struct socket_holder *ret_holder);
  */
 int socket_holder_of(int fd, struct socket_holder *ret_holder);
 
-/* True for processes of root, and of the caller's own user. */
+/*
+ * Returns true if the process that holds the socket belongs to root, or to the
+ * caller's own user.
+ */
 bool socket_holder_is_trusted(const struct socket_holder *holder);
 
 /* The error message if Pacemaker does not run. */

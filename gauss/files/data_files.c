@@ -47,8 +47,10 @@ data_files_is_never_copied(const char *name)
 	return false;
 }
 
-/* Returns true if a build copies the current entry. In a tablespace's location
- * that is only the server's PG_* directory. */
+/*
+ * Returns true if gs_ctl build copies the file or directory walk->name. From a
+ * tablespace's location it copies only the PG_* directory.
+ */
 static bool
 is_copied(const struct data_walk *walk)
 {

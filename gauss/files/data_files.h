@@ -30,9 +30,16 @@ struct data_files {
 	/* A file that the owner cannot read, so that builds and backups
 	 * fail. */
 	struct bad_file unreadable;
-	/* A file that the server has failed to open or read (lost_files.h). */
+	/*
+	 * A file of a table or index that the server has failed to open or read
+	 * (see lost_files.h).
+	 */
 	struct bad_file lost;
-	bool is_loss_confirmed; /* the catalog has a relation with that file */
+	/*
+	 * The server's catalog confirms that a relation still uses the file
+	 * `lost`.
+	 */
+	bool is_loss_confirmed;
 };
 
 /* The result of a keeper's last examination of its node's data files. */
@@ -46,7 +53,10 @@ struct examined_files {
 	char copy_error[LOG_EXCERPT_MAX];
 };
 
-/* Sets the sizes, has_tablespaces and unreadable. Reads no file's content. */
+/*
+ * Walks through the data directory, and sets the members mb, wal_mb,
+ * has_tablespaces and unreadable of *files. Reads no file's content.
+ */
 void data_files_walk(const struct instance *instance, struct data_files *files);
 
 /* Returns true if gs_ctl build never copies this file. name is relative to the

@@ -18,8 +18,9 @@
 
 struct file_system {
 	char mount[PATH_MAX]; /* its mount point */
-	uint64_t id;          /* from statfs(2); 0 if it has none */
-	uint64_t device;      /* device number; may change at a reboot */
+	/* The file system's id from statfs(2); 0 if it has none. */
+	uint64_t id;
+	uint64_t device; /* device number; may change at a reboot */
 };
 
 /* path must be without symbolic links. Returns false and sets errno on

@@ -123,9 +123,10 @@ can_follow(const struct tablespace *tablespace, void *context, struct why *why)
 
 /*
  * Returns true if a tablespace outside the data directory could not be renamed
- * along with it. Files stored under the directory's private node name can be
- * renamed. Files stored under its pgxc_node_name can be renamed only if the
- * directory is the node's own database (is_of_node).
+ * along with that directory. Files stored under the name from
+ * tablespaces_private_name() can be renamed. Files stored under the configured
+ * pgxc_node_name can be renamed only if the directory is the node's own
+ * database (is_of_node).
  */
 static bool
 has_outer_tablespace(const struct instance *instance, bool is_of_node)
@@ -347,9 +348,12 @@ move_directory(const struct instance *instance, const char *to)
 	return error;
 }
 
-/* Renames a kept copy's tablespaces to its private node name. If a power cut
- * prevents that, the files keep the node's name, and are renamed to
- * NAME.before-TIME before other data takes their place. */
+/*
+ * Renames the tablespace files of the former data directory at `path` to a
+ * pgxc_node_name that only this copy uses. If a power cut prevents that, the
+ * files keep the node's name, and are renamed to NAME.before-TIME before other
+ * data takes their place.
+ */
 static bool
 keep_tablespaces(
     const struct instance *instance, const char *path, struct why *why)
@@ -441,7 +445,8 @@ must_disable(const char *line)
 
 /*
  * Copies the lines of postgresql.conf, and undoes the changes of an earlier
- * isolation. If `disables` is set, comments out the harmful settings.
+ * kept_settings_isolate(). If `disables` is set, comments out the settings that
+ * disabled[] lists.
  */
 static void
 put_lines(struct copy_output *out, const char *text, bool disables)
@@ -578,8 +583,10 @@ kept_copy_has_workers(const struct instance *instance)
 	       strstr(names, "\n" KEPT_SETTINGS_WORKERS "|") != NULL;
 }
 
-/* Returns ret_name, the private node name that the isolation has added to
- * postgresql.conf, or NULL. */
+/*
+ * Finds the pgxc_node_name that kept_settings_isolate() has added to
+ * postgresql.conf. Returns ret_name, or NULL if there is none.
+ */
 static const char *
 find_added_name(char ret_name[TABLESPACE_NAME_MAX])
 {

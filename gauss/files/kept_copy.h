@@ -33,8 +33,10 @@ struct why;
 void kept_directory_name(
     const char *directory, unsigned time_s, char ret_path[KEPT_DIRECTORY_MAX]);
 
-/* Returns true for a name made by kept_directory_name(). Pure, as is the next
- * function. */
+/*
+ * Returns true if the path ends with the suffix ".before-TIME" that
+ * kept_directory_name() appends. Pure, as is the next function.
+ */
 bool kept_directory_is_copy(const char *path);
 
 /* Returns the length of the path without its suffix ".before-TIME", if any. */
@@ -59,16 +61,18 @@ bool kept_directory_relink(const struct instance *instance, struct why *why);
 
 /*
  * Renames the data directory within its parent, with the owner's rights. If the
- * new name is that of a kept copy, and a tablespace is outside the directory,
- * the tablespace files are renamed to the copy's private node name (see
- * tablespaces.h). The change is on disk when this returns true.
+ * new name ends with ".before-TIME", and a tablespace is outside the directory,
+ * the tablespace files are renamed to a pgxc_node_name that only this copy uses
+ * (see tablespaces.h). The change is on disk when this returns true.
  */
 bool kept_directory_move(
     const struct instance *instance, const char *to, struct why *why);
 
-/* The name of the node attribute that holds the path of the node's kept copy.
- * The path has the prefix KEPT_DIRECTORY_NOT if the data was overwritten
- * instead. */
+/*
+ * The name of the node attribute that holds the path under which the node's
+ * former data directory was kept. The path has the prefix KEPT_DIRECTORY_NOT if
+ * the data was overwritten instead.
+ */
 #define KEPT_DIRECTORY_ATTRIBUTE "%.200s-kept"
 #define KEPT_DIRECTORY_NOT       "not:"
 
@@ -80,7 +84,10 @@ bool kept_directory_move(
  * can be undone.
  */
 
-/* A kept copy opens no TCP port; this number only names its unix socket. */
+/*
+ * The setting "port" of a server that is started in a former data directory.
+ * That server opens no TCP port; the number only names its unix socket.
+ */
 #define KEPT_SETTINGS_PORT 25400
 /*
  * The file that a kept copy uses instead of pg_hba.conf. It allows only
@@ -110,18 +117,25 @@ bool kept_settings_isolate(const char *text, const struct kept_settings *copy,
     char *ret_text, size_t size);
 
 /*
- * As kept_settings_isolate(), but only comments out the harmful settings, and
- * appends none.
+ * As kept_settings_isolate(), but only comments out the settings that name
+ * other servers or the running node's files, and appends none.
  */
 bool kept_settings_disable(const char *text, char *ret_text, size_t size);
 
 bool kept_settings_undo(const char *text, char *ret_text, size_t size);
 
-/* Isolates a kept copy. Fails if it needs changes while a server runs in it. */
+/*
+ * Changes the files of a former data directory, so that a server started in it
+ * shares nothing with the node's database. Fails if changes are needed while a
+ * server runs in that directory.
+ */
 bool kept_copy_isolate(const struct instance *copy, struct why *why);
 
-/* Isolates all DATADIR.before-TIME. Returns false and sets *why if that fails
- * for any of them. */
+/*
+ * Calls kept_copy_isolate() for each former data directory,
+ * DATADIR.before-TIME. Returns false and sets *why if that fails for any of
+ * them.
+ */
 bool kept_copy_isolate_all(const struct instance *instance, struct why *why);
 
 /* Creates a file in the kept copy that marks its data as damaged. */
@@ -135,16 +149,18 @@ void kept_copy_find_damaged(
 bool kept_copy_is_isolated(const struct instance *instance);
 
 /*
- * Call this after a kept copy was moved into the place of the data directory.
- * It renames the tablespace files from the copy's private node name to
- * pgxc_node_name. Files that already have that name are kept as
- * NAME.before-TIME.
+ * Call this after a former data directory was moved back into the place of the
+ * data directory. It renames the tablespace files from the node name that only
+ * that copy used (see tablespaces.h) to the configured pgxc_node_name. Files
+ * that already have that name are kept as NAME.before-TIME.
  */
 bool kept_copy_take_tablespaces(
     const struct instance *instance, struct why *why);
 
-/* Undoes the isolation of a copy that becomes a data directory again. No server
- * may run in it. */
+/*
+ * Undoes kept_copy_isolate() for a former data directory that becomes the
+ * node's data directory again. No server may run in it.
+ */
 bool kept_copy_release(const struct instance *instance, struct why *why);
 
 /* Copies the certificates and keys from the former data directory into the new
@@ -152,7 +168,10 @@ bool kept_copy_release(const struct instance *instance, struct why *why);
  * copied. */
 bool kept_copy_return_keys(const struct instance *instance, const char *copy);
 
-/* Returns true if the installation knows KEPT_SETTINGS_WORKERS. */
+/*
+ * Returns true if the installed openGauss version has the setting
+ * max_logical_replication_workers.
+ */
 bool kept_copy_has_workers(const struct instance *instance);
 
 #endif

@@ -452,8 +452,10 @@ no_data_accept_disk(
 
 #define MODE   0700
 #define MARKER "build_completed.start"
-/* The content of MARKER until gs_ctl begins the build, which empties the
- * file. */
+/*
+ * GaussHA writes this text into build_completed.start, to show that no build
+ * has begun in the directory. gs_ctl empties the file when it begins a build.
+ */
 #define EMPTY "made by GaussHA\n"
 
 static bool

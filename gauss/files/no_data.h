@@ -35,7 +35,10 @@ struct no_data_facts {
 	 * (last_run.h). */
 	bool is_remembered;
 	char datadir[PATH_MAX];
-	/* What datadir resolved to when the database last ran well. */
+	/*
+	 * The path that `datadir` resolved to when the database last ran
+	 * without a fault.
+	 */
 	char directory[PATH_MAX];
 	/* The path that datadir resolves to now, or "". */
 	char leads_to[PATH_MAX];
@@ -62,7 +65,11 @@ struct no_data_facts {
 };
 
 enum no_data {
-	NO_DATA_OTHER, /* the directory has data */
+	/*
+	 * The directory still contains a database, so the fault is another one
+	 * than lost data.
+	 */
+	NO_DATA_OTHER,
 	NO_DATA_UNKNOWN,
 	NO_DATA_STRANGER,
 	NO_DATA_LINK,
@@ -95,9 +102,10 @@ enum no_data no_data_probe(const char *resource, const char *datadir,
     struct last_run *ret_last, struct why *why);
 
 /*
- * For a node on which the database has never run: prepares the facts that are
- * needed to create its directory. Returns false and sets *why if the directory
- * may be on a file system that is not mounted, or if the user does not exist.
+ * Fills in *ret_last, from which no_data_make_directory() creates the data
+ * directory, on a node where the database has never run. Returns false and sets
+ * *why if the directory may be on a file system that is not mounted, or if the
+ * user `owner` does not exist.
  */
 bool no_data_begin(const char *datadir, const char *owner,
     struct last_run *ret_last, struct why *why);
@@ -140,7 +148,11 @@ bool no_data_make_directory(
 bool no_data_finish_directory(const struct instance *instance,
     const char *resource, const char *datadir, struct why *why);
 
-/* Calls outside_parts_keep() with the owner's rights. */
+/*
+ * Renames the WAL and tablespace directories that the lost database has left
+ * outside its data directory, so that a build does not empty them. Calls
+ * outside_parts_keep() with the owner's rights.
+ */
 bool no_data_keep_parts(const char *resource, const struct instance *owner,
     const struct last_run *last, struct why *why);
 
@@ -159,8 +171,11 @@ bool no_data_keep_parts(const char *resource, const struct instance *owner,
  * has begun. */
 bool no_data_is_placeholder(const char *directory);
 
-/* Returns true if an administrator has put a database into the data directory:
- * as a subdirectory, or among the files of a placeholder. */
+/*
+ * Returns true if an administrator has put a database into the data directory:
+ * as a subdirectory, or beside the files that no_data_make_directory() has
+ * created.
+ */
 bool no_data_has_guest(const struct instance *instance);
 
 #endif

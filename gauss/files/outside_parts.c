@@ -25,8 +25,11 @@
 
 #define SEPARATOR '\t'
 
-/* Reads a link's target if it is absolute, otherwise sets "". A build itself
- * recreates links within the data directory. */
+/*
+ * Reads a link's target if it is an absolute path, otherwise sets "". Relative
+ * links are ignored, because gs_ctl build itself recreates links within the
+ * data directory.
+ */
 static void
 read_outward_link(const char *path, char ret_target[PATH_MAX])
 {
@@ -288,7 +291,10 @@ open_below(DIR *parent, const char *name)
 	return directory;
 }
 
-/* Each database has a directory that is named by its OID. */
+/*
+ * Returns true if the subdirectory `name` of a tablespace has a database's
+ * files, which are in a directory named by the database's OID.
+ */
 static bool
 has_database(DIR *tablespace, const char *name)
 {

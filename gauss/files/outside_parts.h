@@ -63,8 +63,8 @@ bool outside_links_return(const struct instance *instance, struct why *why);
 #define TABLESPACE_NAME_SETTING "pgxc_node_name"
 #define TABLESPACE_NAME_MAX     64
 /*
- * The prefix of the pgxc_node_name under which a kept copy stores its
- * tablespace files; see tablespaces.h.
+ * The prefix of the pgxc_node_name under which a former data directory
+ * (kept_copy.h) stores its tablespace files; see tablespaces.h.
  */
 #define TABLESPACE_PRIVATE "gaussha_"
 

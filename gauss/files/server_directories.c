@@ -78,8 +78,10 @@ read_list(const char *resource, char ret_list[LIST_MAX])
 		ret_list[0] = '\0';
 }
 
-/* Adds the directory below /run or /var/log that contains this path, if it
- * exists and belongs to the owner. */
+/*
+ * If `path` is in a directory directly below /run or /var/log that belongs to
+ * the database's owner, records that root may create that directory again.
+ */
 static void
 granted_directory_learn(
     const struct instance *instance, const char *resource, const char *path)
@@ -183,9 +185,10 @@ server_directories_missing(const struct instance *instance,
 }
 
 /*
- * Returns 0 if the directory can be written or created, otherwise an errno. A
- * missing directory directly below /run or /var/log passes, because root may
- * create it at the start, and only root can read the list of such directories.
+ * Returns 0 if the directory can be written or created, otherwise an errno.
+ * Also returns 0 for a missing directory directly below /run or /var/log: root
+ * may create it before the server starts, and only root can read the list that
+ * tells whether it will.
  */
 static int
 try_access(const char *path)

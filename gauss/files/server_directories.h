@@ -28,8 +28,9 @@ struct why;
  */
 
 /*
- * Returns true if `list`, the text of the file of granted directories, has this
- * directory for this user. Pure; exported for the tests.
+ * Returns true if root may create the directory `path` for the user uid. `list`
+ * is the text of the file that has a line "UID PATH" for each such directory.
+ * Pure; exported for the tests.
  */
 bool server_directory_is_granted(const char *list, uid_t uid, const char *path);
 

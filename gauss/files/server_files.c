@@ -18,7 +18,9 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* The file has five short lines and two paths. */
+/*
+ * The maximum size of postmaster.pid, which has five short lines and two paths.
+ */
 #define PID_FILE_MAX (2 * PATH_MAX + 256)
 
 /* Parses the digits up to the end of the line; fails for a number above max. */
@@ -41,7 +43,7 @@ parse_number(const char *p, int64_t max, int64_t *ret_number)
 /* The lines of postmaster.pid. */
 enum { LINE_PID, LINE_DATADIR, LINE_BEGUN, LINE_PORT, LINE_SOCKETS, NLINES };
 
-/* A line that does not fit becomes "". */
+/* Copies a line into ret_text, or sets "" if the line does not fit. */
 static void
 copy_line(const struct text_line *line, char *ret_text, size_t size)
 {
@@ -222,8 +224,8 @@ static const enum role roles[] = {
 	ROLE_STANDBY,
 	ROLE_CASCADE_STANDBY,
 	ROLE_PENDING,
-	ROLE_UNKNOWN, /* recovery */
-	ROLE_UNKNOWN, /* standby cluster */
+	ROLE_UNKNOWN, /* openGauss's mode "recovery" */
+	ROLE_UNKNOWN, /* openGauss's mode "standby cluster" */
 	ROLE_MAIN_STANDBY,
 };
 

@@ -66,8 +66,11 @@ bool server_opts_gausshome(
  * otherwise ROLE_UNKNOWN. openGauss updates the file at a promotion. */
 enum role server_opts_role(const struct instance *instance);
 
-/* Removes every option "-u NUMBER" from the first line, and pads that line with
- * blanks to its former length. Returns false if there is none. */
+/*
+ * Removes every option "-u NUMBER" (the old openGauss version during an
+ * upgrade) from the first line of postmaster.opts, and pads that line with
+ * blanks to its former length. Returns false if there is no such option.
+ */
 bool server_opts_strip_number(char *text);
 
 /* Returns true if postmaster.opts has an option "-u NUMBER". */
@@ -95,9 +98,13 @@ struct state_file {
 	enum detail detail; /* reason for a rebuild, or DETAIL_NORMAL */
 	int connections;
 	struct lsn lsn; /* 0 on a primary, which does not store it */
-	uint64_t term;  /* 0 on a primary */
-	bool building;  /* written by a build, not by a server */
-	int percent;    /* progress of the build, 0 to 100; -1 if unknown */
+	/*
+	 * openGauss's term, a number that grows with each failover; 0 on a
+	 * primary.
+	 */
+	uint64_t term;
+	bool building; /* written by a build, not by a server */
+	int percent;   /* progress of the build, 0 to 100; -1 if unknown */
 	time_t
 	    written; /* modification time; 0 from server_state_file_parse() */
 };
@@ -111,8 +118,8 @@ bool server_state_file_read(
     const struct instance *instance, struct state_file *ret_state);
 
 /*
- * The file term_file in the data directory raises the term of an openGauss
- * server. It holds the term in four bytes.
+ * The term is openGauss's counter of failovers. The file term_file in the data
+ * directory raises a server's term, and holds the new value in four bytes.
  */
 
 /*

@@ -299,9 +299,9 @@ tablespaces_make_way(const struct instance *instance, const char *private_name,
 }
 
 /*
- * Deletes one tablespace's files under the private node name. While a backup is
- * unpacked, the link in pg_tblspc leads to LOCATION/PRIVATE_NAME, which is then
- * deleted as a whole.
+ * Deletes one tablespace's files that are stored under the pgxc_node_name
+ * `name`. While a backup is unpacked, the link in pg_tblspc leads to
+ * LOCATION/NAME, which is then deleted as a whole.
  */
 static bool
 remove_one(const struct tablespace *tablespace, void *name, struct why *why)

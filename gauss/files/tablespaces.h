@@ -75,14 +75,18 @@ bool tablespaces_adopt_inner(
     const struct instance *instance, const char *name, struct why *why);
 
 /*
- * Frees the pgxc_node_name `name` for the files that are stored under
- * private_name: in each tablespace that has such files, renames the directory
- * of `name` to PATH.before-TIME. No database may be using that directory.
+ * Prepares to rename tablespace files from the pgxc_node_name `private_name` to
+ * `name`. In each tablespace that has files under `private_name`, the existing
+ * directory for `name` is renamed to PATH.before-TIME. No database may be using
+ * that directory.
  */
 bool tablespaces_make_way(const struct instance *instance,
     const char *private_name, const char *name, struct why *why);
 
-/* Deletes the instance's tablespace files under its private node name. */
+/*
+ * Deletes the tablespace files that this instance has stored under the
+ * pgxc_node_name from tablespaces_private_name().
+ */
 bool tablespaces_remove_private(
     const struct instance *instance, struct why *why);
 

@@ -22,7 +22,10 @@ path_walk_close(struct path_walk *walk)
 	walk->fd = walk->parent = -1;
 }
 
-/* Opens the name in walk->parent. O_DIRECTORY triggers the automounter. */
+/*
+ * Opens the entry `name` of the directory walk->parent. O_DIRECTORY is used
+ * because it triggers the automounter.
+ */
 static void
 open_name(struct path_walk *walk, const char *name)
 {

@@ -17,14 +17,20 @@
 #include "gauss/programs/owner_process.h"
 #include "lib/why.h"
 
-/* The entries that may be volumes. Links with other names are the
- * administrator's own, for example to backups. */
+/*
+ * The entries of a data directory that may lead to database files on another
+ * file system. Links with other names are the administrator's own, for example
+ * to backups.
+ */
 static const char *const parts[] = { "pg_xlog", "base", "global", "pg_clog",
 	"pg_csnlog", "pg_multixact", "pg_twophase", "pg_replslot", "pg_llog",
 	"pg_location", "undo" };
 
-/* parent is "" or ends with a slash. Returns false if there is no such
- * entry. */
+/*
+ * Fills in *ret_volume for the entry `name` in the subdirectory `parent` of the
+ * data directory. `parent` is "" or ends with a slash. Returns false if there
+ * is no such entry.
+ */
 static bool
 describe_volume(const char *datadir, const char *parent, const char *name,
     struct volume *ret_volume)
@@ -50,7 +56,10 @@ describe_volume(const char *datadir, const char *parent, const char *name,
 	return true;
 }
 
-/* The server uses only entries that are named by an OID, and pgsql_tmp. */
+/*
+ * Returns true for an entry of pg_tblspc that the server uses: one that is
+ * named by an OID, or pgsql_tmp.
+ */
 static bool
 is_used(const char *name)
 {

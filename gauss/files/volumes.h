@@ -24,8 +24,11 @@ struct volume {
 	bool is_link, is_tablespace;
 };
 
-/* Calls visit for each volume. Follows no link, so only the disk of the data
- * directory can make it hang. */
+/*
+ * Calls visit() for each directory of the database that may be on another file
+ * system, such as pg_xlog or a tablespace. Follows no link, so only the disk of
+ * the data directory can make it hang.
+ */
 void volumes_each(const char *datadir,
     void (*visit)(const struct volume *volume, void *context), void *context);
 

@@ -17,7 +17,8 @@
 #define MASK         "..."
 
 /*
- * Selecting the line: keywords for each subject.
+ * A log line is selected as the explanation of a problem only if it has one of
+ * the keywords for that problem (enum log_subject).
  */
 
 static const char *const stream_words[] = { "wal", "xlog", "stream", "replicat",
@@ -36,8 +37,10 @@ static const char *const failure_words[] = { "could not", "cannot", "can not",
 static const char *const noise_words[] = { "the database system is",
 	"administrator command", "terminating connection", NULL };
 
-/* Ignores everything from the first quote on, because a client may have
- * supplied that text. */
+/*
+ * Returns true if the message contains one of the words. Ignores everything
+ * from the first quote on, because a client may have supplied that text.
+ */
 static bool
 has_any_word(const char *message, const char *const *words)
 {
@@ -62,7 +65,10 @@ words_of(enum log_subject subject)
 	return subject == LOG_SUBJECT_LOGIN ? login_words : archive_words;
 }
 
-/* Returns 0 for a line that explains nothing. */
+/*
+ * Rates how well a log line explains a problem with `subject`. Higher is
+ * better, and 0 means that the line explains nothing.
+ */
 static unsigned
 rank_of(const struct log_line *line, enum log_subject subject)
 {
@@ -73,7 +79,10 @@ rank_of(const struct log_line *line, enum log_subject subject)
 	    !has_any_word(line->message, words_of(subject)) ||
 	    has_any_word(line->message, noise_words))
 		return 0;
-	/* No client takes part in a standby's replay or in the archiving. */
+	/*
+	 * Ignore messages about a client's session, because no client takes
+	 * part in a standby's replay or in archiving.
+	 */
 	if (line->is_of_session &&
 	    (subject == LOG_SUBJECT_STREAM || subject == LOG_SUBJECT_ARCHIVE))
 		return 0;
@@ -186,7 +195,10 @@ mask_quotation(const char *message, const char *at, char *line, size_t size)
 	return n + (close == NULL ? 1 : 2);
 }
 
-/* An apostrophe within a word begins no quotation. */
+/*
+ * Copies the message and masks its quoted values. An apostrophe within a word
+ * does not count as a quote.
+ */
 static void
 mask_quotations(const char *message, char *ret_line, size_t size)
 {
@@ -280,8 +292,8 @@ convert_text(const char *charset, const char *from, char to[MESSAGE_MAX])
 	if (converter == (iconv_t)-1)
 		return false;
 	/*
-	 * Take half a buffer, because no character grows to more than twice its
-	 * length in UTF-8.
+	 * Convert at most half a buffer of input. The result then fits, because
+	 * no character grows to more than twice its length in UTF-8.
 	 */
 	snprintf(copy, MESSAGE_MAX / 2, "%s", from);
 	nin = strlen(copy);

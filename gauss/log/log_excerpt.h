@@ -24,10 +24,12 @@ struct instance;
  */
 enum log_subject {
 	LOG_SUBJECT_NONE,
-	LOG_SUBJECT_STREAM, /* a standby's start, replay and stream */
+	/* A problem with a standby's start, replay or WAL stream. */
+	LOG_SUBJECT_STREAM,
 	LOG_SUBJECT_LOGIN,
 	LOG_SUBJECT_ARCHIVE,
-	LOG_SUBJECT_COPY, /* a base backup that this server sends */
+	/* A problem with a base backup that this server sends. */
+	LOG_SUBJECT_COPY,
 };
 
 /* Searches the last within_s seconds of the log, and sets "" if no line fits.

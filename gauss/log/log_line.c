@@ -7,7 +7,10 @@
 
 #include "gauss/sessions/server_text.h"
 
-/* The names that a client supplies can add up to 10,000 bytes to the prefix. */
+/*
+ * The longest prefix of a log line. The names of user, database and application
+ * that a client supplies can add up to 10,000 bytes to it.
+ */
 #define PREFIX_MAX   16384
 #define LABEL_MAX    24
 #define LABEL_END    ":  "
@@ -15,8 +18,11 @@
 #define CAPITALS     "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-/* The first row that matches applies. An unknown label counts as a detail,
- * which is never shown, because it could be a translation of STATEMENT. */
+/*
+ * Maps a log line's label, such as "ERROR:", to its level. The first row that
+ * matches applies. An unknown label could be a translation of STATEMENT, so it
+ * counts as LOG_LEVEL_DETAIL, which is never shown.
+ */
 static const struct {
 	const char *start;
 	enum log_level level;
@@ -243,7 +249,10 @@ match_prefix(
 		match_element(match, module_length, NULL);
 }
 
-/* A label is a word in capitals, or a translated one. */
+/*
+ * Returns true if a label such as "ERROR:" begins at `at`. A label is a word in
+ * capitals, or a translated word.
+ */
 static bool
 is_label(const char *text, const char *at)
 {
@@ -255,7 +264,11 @@ is_label(const char *text, const char *at)
 				  (unsigned char)at[-1] < 0x80));
 }
 
-/* Returns the number of positions at which the line's label may be. */
+/*
+ * Finds the line's label, such as "ERROR:", after the log_line_prefix. Returns
+ * the number of positions at which the label may be; more than one means that
+ * the line is ambiguous.
+ */
 static unsigned
 find_label(const struct log_reader *reader, struct log_line *line)
 {

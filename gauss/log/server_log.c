@@ -17,8 +17,11 @@
 #include "gauss/settings/conf_file.h"
 #include "lib/why.h"
 
-/* Only this much of the end of a file is read. A server that has crashed may
- * log every refused connection until its dump is complete. */
+/*
+ * Only this much of the end of a log file is searched. It is large, because a
+ * crashed server may log every refused connection until its core dump is
+ * complete.
+ */
 #define TAIL_MAX (4 * 1024 * 1024)
 /*
  * A line without a timestamp counts as recent only within this many bytes of

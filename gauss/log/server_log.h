@@ -20,8 +20,9 @@
 struct instance;
 
 enum start_cause {
-	START_CAUSE_UNKNOWN, /* a setting may be the cause */
-	START_CAUSE_DAMAGE,  /* the data is damaged; a rebuild repairs it */
+	/* The cause of the failed start is unknown, so it may be a setting. */
+	START_CAUSE_UNKNOWN,
+	START_CAUSE_DAMAGE, /* the data is damaged; a rebuild repairs it */
 	START_CAUSE_FILES, /* a disk is full or fails, or a directory is missing
 			    */
 	START_CAUSE_PORT,  /* another process has the server's port */

@@ -18,11 +18,17 @@
 struct instance;
 struct why;
 
-/* Returns 0 if the file is missing, damaged, or belongs to another node. */
+/*
+ * Reads the random id of the data directory's content from gaussha.incarnation.
+ * Returns 0 if the file is missing, damaged, or belongs to another node.
+ */
 uint64_t incarnation_read(const struct instance *instance, const char *node);
 
-/* Generates a new incarnation, never 0. It is on disk when this returns
- * true. */
+/*
+ * Stores a new random id for the data directory's content in
+ * gaussha.incarnation. The id is never 0, and is on disk when this returns
+ * true.
+ */
 bool incarnation_renew(const struct instance *instance, const char *node,
     uint64_t *ret_id, struct why *why);
 

@@ -37,26 +37,35 @@ struct why;
 #define LAST_RUN_TEXT_MAX (6 * PATH_MAX)
 
 struct last_run {
-	char datadir[PATH_MAX];   /* "datadir": as configured */
-	char directory[PATH_MAX]; /* "directory": datadir without links */
-	uid_t uid;                /* "owner UID GID" */
+	/* Key "datadir": the data directory's path as configured. */
+	char datadir[PATH_MAX];
+	/* Key "directory": the same path with its links resolved. */
+	char directory[PATH_MAX];
+	/* Key "owner": the database's user and group, as "UID GID". */
+	uid_t uid;
 	gid_t gid;
-	char version[16];   /* "version": the content of PG_VERSION */
-	char wal[PATH_MAX]; /* "wal": target of the link pg_xlog, or "" */
+	/* Key "version": the content of PG_VERSION. */
+	char version[16];
+	/* Key "wal": the target of the link pg_xlog, or "". */
+	char wal[PATH_MAX];
 	/*
 	 * The key "tablespaces": the locations outside the data directory,
 	 * separated by tabs.
 	 */
 	char tablespaces[PATH_MAX];
-	/* "file-system ID DEVICE MOUNT" */
+	/* Key "file-system": "ID DEVICE MOUNT" of the data's file system. */
 	struct file_system file_system;
-	/* "restore-hba": this node's pg_hba.conf must be restored after the
-	 * current build. */
+	/*
+	 * Key "restore-hba": this node's pg_hba.conf must be restored after the
+	 * current build.
+	 */
 	bool restores_hba;
 };
 
-/* Returns false unless the text has everything that a rebuild needs. Pure, as
- * is last_run_format(). */
+/*
+ * Parses the text of RESOURCE.last-run. Returns false unless it has everything
+ * that is needed to recreate the data directory. Pure, as is last_run_format().
+ */
 bool last_run_parse(const char *text, struct last_run *ret_last);
 
 /*
@@ -66,8 +75,10 @@ bool last_run_parse(const char *text, struct last_run *ret_last);
 int last_run_format(
     const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX]);
 
-/* Reads the stored facts. Returns false if there are none for this datadir;
- * NULL accepts any datadir. */
+/*
+ * Reads the facts about the database's last run from RESOURCE.last-run. Returns
+ * false if there are none for this datadir; NULL accepts any datadir.
+ */
 bool last_run_read(
     const char *resource, const char *datadir, struct last_run *ret_last);
 

@@ -162,10 +162,12 @@ is_foreign(const struct instance *instance, const struct start *start,
 	       !is_fresh_copy(instance, start);
 }
 
-/* Detects an old copy below the mount point of a disk that is not mounted, as
- * often remains after data was moved to a new disk. It has the same
- * incarnation, so the keepers would assume that it has commits which it
- * lacks. */
+/*
+ * Returns true if the data's disk is not mounted, and the mount point contains
+ * an old copy of the data, as often remains after a move to a new disk. That
+ * copy has the same id (incarnation.h) as the real data, so the keepers would
+ * assume that it has commits which it lacks.
+ */
 static bool
 is_hidden_copy(const struct instance *instance, const char *resource,
     const struct start *start, const struct start *stored, struct why *why)

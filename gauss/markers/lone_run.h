@@ -22,9 +22,10 @@ struct instance;
 struct why;
 
 /*
- * Writes gaussha.alone if the server was started outside of GaussHA, and
- * records the server's latest start in RESOURCE.started. Do not call this while
- * the agent itself starts or builds the server. Returns false if gaussha.alone
+ * Creates the file gaussha.alone, which warns that the data may have commits
+ * that no standby has, if the server was started outside of GaussHA. Records
+ * the server's latest start in RESOURCE.started. Do not call this while the
+ * agent itself starts or builds the server. Returns false if gaussha.alone
  * cannot be written.
  */
 bool lone_run_check(
@@ -44,9 +45,10 @@ bool lone_run_write_note(const struct instance *instance, struct why *why);
 bool lone_run_is_noted(const struct instance *instance);
 
 /*
- * Returns true if this data last ran as a primary that waited for no standby
- * (gaussha.async). Usually the keeper has allowed the primary to do so.
- * Therefore only the decision about a rebuild uses this fact.
+ * Returns true if this data last ran as a primary that waited for no standby,
+ * as recorded in the file gaussha.async. That is usually no fault, because the
+ * keeper had allowed it. So the result is used only to decide whether a rebuild
+ * may overwrite the data.
  */
 bool lone_run_was_async(const struct instance *instance);
 

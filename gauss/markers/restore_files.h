@@ -28,8 +28,13 @@ struct why;
 /* In the file: "TIME TERM ORIGIN\n". */
 struct restore_mark {
 	unsigned time_s; /* since 1970; 0: the data was never restored */
-	uint64_t term;   /* the last term that was granted before the restore */
-	char origin[RESTORE_MARK_ORIGIN_MAX]; /* "NODE:DIRECTORY" */
+	/*
+	 * The highest term (the counter of promotions) that the cluster had
+	 * given to a primary before the restore.
+	 */
+	uint64_t term;
+	/* Where the restored data came from, as "NODE:DIRECTORY". */
+	char origin[RESTORE_MARK_ORIGIN_MAX];
 };
 
 /* Parses the text of gaussha.restored. Returns false, and zeroes *ret_mark, if

@@ -109,8 +109,11 @@ gains_protection(const struct untried_change *change)
 	    strcmp(change->value, UNTRIED_NO_LINE) != 0 ? change->value : NULL);
 }
 
-/* A change that turns on a protection is never undone. If ssl was just turned
- * on, neither is a change of ssl_*_file, because TLS needs those files. */
+/*
+ * Returns true if the change must not be undone after a failed start, because
+ * it turns on a protection such as fsync or ssl. If ssl was just turned on, the
+ * same holds for a change of ssl_*_file, because TLS needs those files.
+ */
 static bool
 must_stay(const struct untried *list, const struct untried_change *change)
 {
@@ -123,8 +126,11 @@ must_stay(const struct untried *list, const struct untried_change *change)
 	return gains_protection(change);
 }
 
-/* Does not search for a short value, such as "on", because almost any message
- * contains it. */
+/*
+ * Returns true if the server's message contains the name or the new value of
+ * the changed setting. A short value such as "on" is not searched for, because
+ * almost any message contains it.
+ */
 static bool
 is_named_in(const struct untried_change *change, const char *message)
 {
@@ -140,8 +146,10 @@ decide_untried_is_cleared(
 	for (unsigned i = 0; i < list->n; i++) {
 		const struct untried_change *change = &list->changes[i];
 
-		/* Of the settings that gaussha set can change, only
-		 * enable_dolphin_proto opens a port. */
+		/*
+		 * Of the settings that "gaussha set" can change, only
+		 * enable_dolphin_proto opens a port.
+		 */
 		if (failure->cause == START_CAUSE_PORT
 			? strcmp(change->name, "enable_dolphin_proto") == 0
 			: is_named_in(change, failure->message.text))
@@ -308,7 +316,7 @@ untried_exists(const char *resource)
 	return access(path, F_OK) == 0;
 }
 
-/* The result is valid until the next call. */
+/* Reads a file for decoding. The result is valid until the next call. */
 static struct wire_in
 read_file(const char *directory, const char *name)
 {
@@ -364,7 +372,9 @@ untried_store(const char *resource, const struct untried *list, struct why *why)
 	out.n = 0;
 	fallback_put(&out, &list->notice);
 	snprintf(name, sizeof(name), FALLBACK_FILE, resource);
-	/* Ignore an error, because every monitor writes the notice again. */
+	/*
+	 * Ignore an error, because every monitor action writes this file again.
+	 */
 	(void)update_file(OWN_DIRECTORY_RUN, name, &out, NULL);
 	return true;
 }

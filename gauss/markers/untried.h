@@ -37,22 +37,22 @@ struct untried_change {
 	bool had_line;
 	bool is_reloadable; /* the setting is known to need no restart */
 	/*
-	 * `value` was taken out of postgresql.conf for a start, and must be
-	 * written there again.
+	 * The agent has put the previous value back into postgresql.conf in
+	 * order to start the server, and must write `value` there again.
 	 */
 	bool is_undone;
 	bool has_failed;
 	/* This node has refused the change, but may still receive it with the
 	 * primary's postgresql.conf. */
 	bool is_awaited;
-	/* Hash of the value that the latest gaussha set overwrote. */
+	/* Hash of the value that the latest "gaussha set" overwrote. */
 	uint32_t replaced;
 	/* Id of the last server process that started without this change. */
 	uint64_t server;
 };
 
 /*
- * The changes of gaussha set with which the server has not started yet. The
+ * The changes of "gaussha set" with which the server has not started yet. The
  * structure is too large for the stack.
  */
 struct untried {
@@ -82,7 +82,11 @@ void decide_untried_add(
  */
 void decide_untried_begin(struct untried *list, const char *conf);
 
-/* Drops the changes with which this server has started successfully. */
+/*
+ * Call this after the server has started successfully. Removes from the list
+ * the changes that were in effect at that start. `server` is the result of
+ * untried_identify_server().
+ */
 void decide_untried_settle(struct untried *list, uint64_t server);
 
 /* Returns true if a start has failed for a known cause that is unrelated to the
@@ -111,27 +115,37 @@ bool decide_untried_is_undone(const struct untried *list);
 void decide_untried_redone(
     struct untried *list, uint64_t server, int64_t now_s);
 
-/* Lists in notice.lacking the changes that the server had to start without. */
+/*
+ * Sets list->notice.lacking to the names of the changed settings that had to be
+ * undone to start the running server.
+ */
 void decide_untried_notice(
     struct untried *list, const char *conf, uint64_t server);
 
 void untried_put(struct wire_out *out, const struct untried *list);
 
-/* Invalid input reads as an empty list. */
+/* Decodes the list of changes. Invalid input gives an empty list. */
 void untried_get(struct wire_in *in, struct untried *ret_list);
 
-/* Returns an id of this process, or 0 if it does not exist. ret_age_ms may be
- * NULL. */
+/*
+ * Returns a number that identifies the server process `pid`, or 0 if that
+ * process does not exist. ret_age_ms may be NULL.
+ */
 uint64_t untried_identify_server(pid_t pid, int64_t *ret_age_ms);
 
 bool untried_exists(const char *resource);
 
-/* Locks and reads the list. Returns the lock's descriptor, which the caller
- * closes, or -1. */
+/*
+ * Locks and reads RESOURCE.untried, the list of changes with which the server
+ * has not started yet. Returns the lock's descriptor, which the caller closes,
+ * or -1.
+ */
 int untried_open(const char *resource, struct untried *ret_list);
 
-/* Writes the list, and its notice for the keeper (see fallback.h), if they have
- * changed. */
+/*
+ * Writes the list to RESOURCE.untried, and list->notice to RESOURCE.fallback
+ * for the keeper, if they have changed.
+ */
 bool untried_store(
     const char *resource, const struct untried *list, struct why *why);
 

@@ -89,7 +89,11 @@ conf_trial_parse(char *output, struct defect *ret_defect)
 struct trial_search {
 	const char *message;
 	char name[CONF_NAME_MAX];
-	bool has_value; /* the message quotes the value of the line found */
+	/*
+	 * The server's message also quotes the value in the line that `found`
+	 * names.
+	 */
+	bool has_value;
 	struct why found;
 };
 

@@ -115,10 +115,10 @@ count_thread(pid_t thread, const void *context)
 }
 
 /*
- * Examines the server's threads and the process that traces them. Unlike a
- * debugger, openGauss's process for core dumps is the server's child. It
- * becomes an orphan only at the end, when it names the dump and no thread is
- * alive.
+ * Examines the server's threads, and the process that traces them with ptrace.
+ * The tracer is openGauss's process for core dumps, and not a debugger, if it
+ * is the server's child. That process becomes an orphan only at the end, while
+ * it names the dump file and no thread of the server is alive.
  */
 static struct death_facts
 gather_facts(const struct instance *instance, pid_t server)

@@ -37,9 +37,11 @@ enum death {
 
 struct death_facts {
 	unsigned nthreads;
-	/* nalive counts the threads that are not exiting. Of these, nrunning
-	 * are not stopped, and nimmune would not be ended by death_prove()'s
-	 * signal. */
+	/*
+	 * nalive counts the server's threads that are not exiting. Of these,
+	 * nrunning are not stopped, and nimmune would not be ended by the
+	 * signal (SIGPROF) that death_prove() sends to a crashed server.
+	 */
 	unsigned nalive, nrunning, nimmune;
 	bool is_signal_pending;
 	bool has_dumper, kernel_dumps;
@@ -56,9 +58,10 @@ bool death_is_possible(const struct proc_stat *stat);
 enum death death_observe(const struct instance *instance, pid_t server);
 
 /*
- * As death_observe(), but tries to turn DEATH_UNPROVEN into a proof, and closes
- * the connections of a dead server. Never affects a server that has not
- * crashed, even while a debugger holds it.
+ * As death_observe(), but also tries to keep a crashed server (DEATH_UNPROVEN)
+ * from ever running again, which proves it dead. Closes the connections of a
+ * dead server. Never affects a server that has not crashed, even while a
+ * debugger holds it.
  */
 enum death death_prove(
     const struct instance *instance, pid_t server, struct moment deadline);

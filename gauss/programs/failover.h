@@ -39,8 +39,8 @@ void failover_hasten(const struct failover *failover);
 
 /*
  * Returns true during the first second after failover_begin(), and later while
- * gs_ctl failover runs. Until it returns false, the caller need not check
- * whether the server has begun its promotion.
+ * "gs_ctl failover" runs. Once it returns false, the caller must check whether
+ * the server has begun its promotion.
  */
 bool failover_is_under_way(struct failover *failover);
 

@@ -195,7 +195,10 @@ skip_preface(struct printed_line *line)
 	}
 }
 
-/* The server puts the cause of some errors on a last line, after "but". */
+/*
+ * Skips a leading "but ". The server prints the cause of some errors on a last
+ * line that begins with this word.
+ */
 static void
 skip_conjunction(struct printed_line *line)
 {
@@ -338,7 +341,10 @@ struct command {
 	char source[512];
 	const char *argv[ARGV_MAX];
 	unsigned nargs;
-	/* Set if the command starts a server. */
+	/*
+	 * The ports that must be protected first, if the command starts a
+	 * server; otherwise NULL.
+	 */
 	const struct server_ports *ports;
 };
 
@@ -762,9 +768,9 @@ gs_ctl_skip_silent_nodes(pid_t builder)
 }
 
 /*
- * Parses lines such as "1: FLOCK ADVISORY WRITE 4711 00:2a:1234 0 EOF". The
- * device is compared by has_open(), because stat() returns a different one on
- * btrfs and overlayfs.
+ * Parses lines of /proc/locks, such as "1: FLOCK ADVISORY WRITE 4711 00:2a:1234
+ * 0 EOF". Only the inode is compared, because on btrfs and overlayfs the device
+ * in such a line differs from that of stat(). has_open() checks the device.
  */
 pid_t
 gs_ctl_lock_holder(const char *locks, ino_t inode)

@@ -54,8 +54,11 @@ bool gs_ctl_stderr_is_collected(const struct instance *instance);
 struct gs_ctl_child {
 	pid_t pid;       /* 0 after it has exited */
 	int exit_status; /* -1 while it runs, or if a signal killed it */
-	/* The instance that a failover promotes, or NULL: gs_ctl failover
-	 * leaves a file behind that promotes the server at its next start. */
+	/*
+	 * For "gs_ctl failover", the instance that it promotes; otherwise NULL.
+	 * gs_ctl_end() must remove the file "failover" there, which would
+	 * promote the server at its next start.
+	 */
 	const struct instance *promoted;
 	char output_path[128];
 };

@@ -67,8 +67,9 @@ is_same_directory(pid_t pid, const char *directory)
 	char path[64];
 
 	/*
-	 * Normally that process and this one share a mount namespace, but
-	 * systemd gives some services their own.
+	 * A process in the caller's mount namespace sees the same directory.
+	 * Another namespace need not be a container, because systemd gives some
+	 * services their own.
 	 */
 	if (shares_namespace(pid, "mnt"))
 		return true;
@@ -391,8 +392,11 @@ find_server(const struct instance *instance)
 		   : 0;
 }
 
-/* Returns true for a process of the instance, but not for an administrator's.
- * The process in postmaster.pid counts even if it has a terminal. */
+/*
+ * Returns true for a process of the instance, but not for an administrator's
+ * shell or editor in the data directory. The process in postmaster.pid counts
+ * even if it has a terminal.
+ */
 static bool
 is_victim(const struct instance *instance, pid_t server, pid_t pid)
 {

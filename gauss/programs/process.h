@@ -49,8 +49,10 @@ enum process_presence process_find(
  * of its program. */
 bool process_runs_server(const struct instance *instance);
 
-/* Returns true if the process belongs to the instance. Uses only /proc, and
- * does not access the data's disk. */
+/*
+ * Returns true if the process runs as the instance's owner and in its data
+ * directory. Uses only /proc, and does not access the data's disk.
+ */
 bool process_is_of(const struct instance *instance, pid_t pid);
 
 /*

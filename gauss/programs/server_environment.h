@@ -114,7 +114,11 @@ struct login_user {
  */
 struct login_value {
 	uint64_t number;
-	int rank; /* how specific the entry is; 0 if there is none */
+	/*
+	 * How specifically the entry names the user, such as by "*", by a group
+	 * or by name; 0 if there is no entry.
+	 */
+	int rank;
 };
 
 struct login_limits {

@@ -30,9 +30,10 @@
 #define TABLE_LINE_MAX (PATH_MAX + 128)
 
 /*
- * Returns true if the process has the socket open, because another process may
- * listen on the same port at another address. Also returns true if the
- * descriptors are not readable.
+ * Returns true if the process has the socket with this inode open, or if its
+ * descriptors are not readable. The port alone does not identify the server's
+ * socket, because another process may listen on the same port at another
+ * address.
  */
 static bool
 holds(int pid, unsigned long inode)

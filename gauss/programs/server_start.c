@@ -34,7 +34,11 @@ struct listeners {
 	unsigned n;
 	struct server_listener {
 		char name[CONF_NAME_MAX];
-		struct why cause; /* "" if the value has no address */
+		/*
+		 * Why this setting would open a TCP port; "" if its value has
+		 * no address.
+		 */
+		struct why cause;
 	} at[LISTENERS_MAX];
 };
 

@@ -30,14 +30,15 @@ enum server_closure {
 	 */
 	SERVER_WITHOUT_TCP,
 	/*
-	 * The packet filter must have the rules for the parameter local_access,
-	 * which keep other local users away from the server's ports.
+	 * The packet filter must have the rules for the resource parameter
+	 * "local_access", which keep other local users away from the server's
+	 * ports.
 	 */
 	SERVER_CLOSED_TO_USERS,
 	/*
-	 * The packet filter must have the rules for the parameter
-	 * replication_access, which keep other hosts away from the replication
-	 * port.
+	 * The packet filter must have the rules for the resource parameter
+	 * "replication_access", which keep other hosts away from the
+	 * replication port.
 	 */
 	SERVER_CLOSED_TO_HOSTS,
 	/*
@@ -50,7 +51,8 @@ enum server_closure {
 
 struct server_ports {
 	enum server_closure closure;
-	const struct instance *instance; /* for SERVER_WITHOUT_TCP */
+	/* With SERVER_WITHOUT_TCP: the instance whose settings are checked. */
+	const struct instance *instance;
 	/* The remaining members are for the packet filter. */
 	unsigned port;
 	/* Called repeatedly while the filter's rules are missing; may be

@@ -16,8 +16,9 @@
 #define CHECKPOINT_MS 600000
 #define SETTLE_MS     5000
 /*
- * A fast shutdown counts as hung after its threads have been idle for this
- * long. It follows a checkpoint, so it has little to write.
+ * A fast shutdown counts as hung after the server's threads have been idle for
+ * this long. A checkpoint is run just before, so the shutdown has little to
+ * write.
  */
 #define FAST_MS 30000
 /* The longest wait for a shutdown that is slow but still makes progress. */

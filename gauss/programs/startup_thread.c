@@ -18,7 +18,10 @@ startup_thread_find(const struct instance *instance)
 	return thread;
 }
 
-/* tgkill() fails if another process has reused the thread's id. */
+/*
+ * The signal cannot hit another process that has reused the thread's id,
+ * because tgkill() also checks the server's pid.
+ */
 bool
 startup_thread_end_sleep(struct startup_thread thread, unsigned long sleep)
 {

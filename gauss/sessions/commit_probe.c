@@ -110,8 +110,10 @@ parse_wait_row(void *context, const char *const columns[])
 	return true;
 }
 
-/* Polls until the server reports that the probe waits, or until the probe's
- * commit has returned. */
+/*
+ * Polls until the server reports that the test commit in the session `probe`
+ * waits for standbys, or until that commit has returned.
+ */
 static bool
 watch_probe(struct session *session, struct session *probe, uint64_t id,
     struct moment deadline, bool *ret_waited, struct why *why)

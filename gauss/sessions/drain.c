@@ -16,8 +16,11 @@
 #define PAGE_BYTES           8192
 #define PAGE_HEADER_BYTES    24
 
-/* If the last record fills its page, the insert position is behind the next
- * page's header, which is sent only with the next record. */
+/*
+ * Returns the end of the WAL without a trailing page header. If the last record
+ * fills its page, the server's insert position is after the next page's header,
+ * but standbys receive that header only with the next record.
+ */
 static struct lsn
 before_header(struct lsn end)
 {

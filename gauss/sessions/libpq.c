@@ -10,7 +10,7 @@
 
 #define NAME "libpq.so.5"
 
-/* Exit status for agents: OCF_ERR_INSTALLED. */
+/* The exit status if libpq cannot be loaded. It equals OCF_ERR_INSTALLED. */
 #define NOT_INSTALLED 5
 
 /* Stores a function pointer by memcpy(), because C does not convert void * to

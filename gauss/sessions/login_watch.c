@@ -18,8 +18,8 @@ decide_next_login(struct moment begun, struct moment answered)
 
 /*
  * The test login uses the replication port, which bypasses the thread pool. Its
- * application name is gs_clean, so that it takes none of the ten sessions that
- * openGauss reserves for cm_agent; see session_open.c.
+ * application name is "gs_clean", so that it takes none of the ten sessions
+ * that openGauss reserves for the name "cm_agent"; see session_open.c.
  */
 void
 login_watch_begin(

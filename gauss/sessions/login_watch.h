@@ -37,9 +37,17 @@ struct session;
 enum login_state {
 	LOGIN_WORKS,
 	LOGIN_HANGS,
-	LOGIN_LOCKED, /* the login is late, and a catalog is locked */
+	/*
+	 * The test login takes LOGIN_LATE_MS or longer, and a system catalog is
+	 * locked.
+	 */
+	LOGIN_LOCKED,
 	LOGIN_REFUSED,
-	LOGIN_FULL, /* only administrators are still admitted */
+	/*
+	 * Clients have used up max_connections, so only administrators are
+	 * admitted.
+	 */
+	LOGIN_FULL,
 };
 
 struct login_result {
@@ -54,7 +62,7 @@ struct login_watch {
 	/* Start of the last login that the server has answered. */
 	struct moment answered;
 	struct login_result
-	    result; /* of the last login that was late or ended */
+	    result; /* outcome of the last login that ended or was late */
 };
 
 /* Returns the earliest time for the next login. */

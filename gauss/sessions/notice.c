@@ -31,9 +31,15 @@
 #define WORD_MAX 16
 
 static const struct {
-	/* Names the kind in the statement that posts a notice. */
+	/*
+	 * The word that identifies this enum notice_kind in the statement of
+	 * notice_post().
+	 */
 	const char *word;
-	/* A reader's application_name, without its number. */
+	/*
+	 * The application_name of a session that calls notice_read(), without
+	 * the number that follows it.
+	 */
 	const char *reader;
 } kinds[] = {
 	[NOTICE_OF_HOST] = { "region", NOTICE_READER },

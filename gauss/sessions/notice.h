@@ -22,8 +22,9 @@
 #include "lib/moment.h"
 
 /*
- * A session that reads a region's notice has this application_name, followed by
- * the number (the "question") that it passes back to the poster.
+ * The keeper of the other region (site) reads a posted line of text in a
+ * session with this application_name. The name is followed by a number that the
+ * reader passes back to the poster.
  */
 #define NOTICE_READER "gs_clean-"
 
@@ -33,19 +34,20 @@ struct why;
 enum notice_kind { NOTICE_OF_HOST, NOTICE_OF_GUEST };
 
 /*
- * Posts a notice for the other region, which expires after 3 s. The session
- * must run no other statement. Unless ret_questions is NULL, it receives the
- * numbers that readers have passed to notice_read(), each followed by a space,
- * the most recent reader's first.
+ * Posts a line of text (a notice) as the session's last statement, which the
+ * other region reads in pg_stat_activity. The notice expires after 3 s. The
+ * session must run no other statement. Unless ret_questions is NULL, it
+ * receives the numbers that readers have passed to notice_read(), each followed
+ * by a space, the most recent reader's first.
  */
 bool notice_post(struct session *session, enum notice_kind kind,
     struct moment deadline, const char *text, char *ret_questions, size_t size,
     struct why *why);
 
 /*
- * Reads the notice that is posted on the server; fails if there is none. Unless
- * it is 0, `question` is put into the session's application_name, where
- * notice_post() finds it.
+ * Reads the line of text that notice_post() has posted on the server; fails if
+ * there is none. Unless it is 0, the number `question` is passed back to the
+ * poster, in the session's application_name.
  */
 bool notice_read(struct session *session, enum notice_kind kind,
     struct moment deadline, uint64_t question, char *ret_text, size_t size,

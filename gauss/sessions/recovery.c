@@ -78,7 +78,10 @@ recovery_resume(struct session *session, struct moment deadline)
 
 struct ending_recovery {
 	struct startup_thread thread;
-	/* proc_present_sleep() of the thread before the last state query. */
+	/*
+	 * Identifies the sleep that the recovery thread was in before the
+	 * server's state was last queried; see proc_present_sleep().
+	 */
 	unsigned long sleep;
 	/* last time replay was seen incomplete; 0 if never */
 	struct moment undone;

@@ -39,10 +39,18 @@ bool recovery_resume(struct session *session, struct moment deadline);
 
 /* What to do if replay is paused, or blocked by readers. */
 struct recovery_pause {
-	/* Paused replay may be resumed; otherwise it never completes. */
+	/*
+	 * If set, paused replay may be resumed, and client sessions that block
+	 * replay may be terminated. Otherwise the wait for the end of such a
+	 * replay times out.
+	 */
 	bool may_end;
 	bool has_ended; /* set if replay was paused and has been resumed */
-	struct replay_watch *readers; /* NULL: readers are not terminated */
+	/*
+	 * Used to terminate client sessions that block replay; NULL if they
+	 * must be left alone.
+	 */
+	struct replay_watch *readers;
 };
 
 /*

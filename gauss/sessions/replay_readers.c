@@ -154,7 +154,10 @@ readers_find(struct session *session, struct moment deadline,
 	    COLUMNS, parse_reader_row, ret_found, NULL);
 }
 
-/* Returns the statement, limited to that reader unless it is NULL. */
+/*
+ * Returns the SQL statement with a condition appended that selects only the
+ * session of `reader`. If `reader` is NULL, the statement is unchanged.
+ */
 static const char *
 limited(const char *statement, const struct reader *reader)
 {
@@ -257,10 +260,10 @@ readers_disconnect(struct session *session, struct moment deadline,
 #define EXIT_MS   2000
 #define NOTICE_MS 400
 /*
- * How often replay is checked at least between the exit of one reader and the
- * termination of the next. Replay sleeps for up to a second unless a check
- * wakes it, and a busy or reconnecting caller may make no check at all within
- * NOTICE_MS.
+ * After a terminated client session has exited, replay is checked at least this
+ * many times before the next session is terminated. Waiting for NOTICE_MS is
+ * not enough: replay sleeps for up to a second unless a check wakes it, and a
+ * busy or reconnecting caller may make no check in that time.
  */
 #define NOTICE_LOOKS 4
 /* This many readers are terminated one at a time, then all the rest at once. */

@@ -50,7 +50,8 @@ struct readers {
 struct unread_clients {
 	uint32_t n;
 	struct unread_client {
-		char host[IP_TEXT_MAX]; /* "": at the unix socket */
+		/* The client's address; "" for a client at the unix socket. */
+		char host[IP_TEXT_MAX];
 		uint16_t port;
 	} clients[UNREAD_CLIENTS_MAX];
 	char error[160]; /* the server's error message */
@@ -87,8 +88,10 @@ enum replay_activity {
  */
 struct replay_stall {
 	struct lsn replayed, received;
-	/* More WAL has arrived after this position, so the records before it
-	 * are complete. */
+	/*
+	 * A position up to which the received WAL records are known to be
+	 * complete, because more WAL has arrived after it.
+	 */
 	struct lsn complete;
 	bool receives;
 	/* When replay last advanced; 0 if there is nothing to replay. */
@@ -102,7 +105,8 @@ struct replay_stall {
 	 * replay.
 	 */
 	struct moment needed_since, needed_at;
-	unsigned nrounds;       /* how often readers were ended */
+	/* How often client sessions were terminated to unblock replay. */
+	unsigned nrounds;
 	struct reader victim;   /* the last reader that was terminated singly */
 	struct moment ended_at; /* when the victim was terminated */
 	struct moment
@@ -113,13 +117,20 @@ struct replay_stall {
 
 enum stall_remedy {
 	STALL_WAIT,
-	STALL_DISCONNECT, /* disconnect the victim, which has not exited */
+	/*
+	 * Close the connection of the terminated session (replay_stall.victim),
+	 * because it has not exited.
+	 */
+	STALL_DISCONNECT,
 	STALL_END_VICTIM,
 	STALL_END_ALL,
 };
 
-/* Records an observation. is_needed means that a promotion waits for this
- * replay. Returns true if it is time to query what replay is doing. */
+/*
+ * Records the standby's present WAL positions in *stall. is_needed means that a
+ * promotion waits for this replay. Returns true if it is time to query what the
+ * replay threads are doing.
+ */
 bool decide_stall_note(struct replay_stall *stall,
     const struct server_state *state, struct lsn replayed, bool is_needed,
     struct moment now);

@@ -35,10 +35,14 @@ static const char options[] =
 
 struct session {
 	PGconn *conn;
-	PostgresPollingStatusType login; /* after session_begin_login() */
+	/* The progress of the login that session_begin_login() has begun. */
+	PostgresPollingStatusType login;
 	bool broken;  /* a reply is outstanding, or the connection is down */
 	bool is_owed; /* the server has missed the deadline for a reply */
-	/* Connected to an instance of the cluster as its initial user. */
+	/*
+	 * The session is connected to a server of this cluster, as the
+	 * database's initial user (its superuser).
+	 */
 	bool is_owners;
 	char sqlstate[6]; /* SQLSTATE of the last statement's error, or "" */
 	struct session_memory memory;

@@ -42,8 +42,15 @@ struct server_state {
 	enum role role;
 	enum db_state db_state;
 	enum detail detail;
-	int connections; /* static_connections */
-	uint64_t term;   /* 0 if unknown */
+	/*
+	 * The column static_connections of pg_stat_get_stream_replications().
+	 */
+	int connections;
+	/*
+	 * openGauss's term, a number that grows with each failover; 0 if
+	 * unknown.
+	 */
+	uint64_t term;
 	/*
 	 * The end of the server's WAL: the current position on a primary, and
 	 * the larger of the flushed and the replayed position on a standby.
@@ -124,8 +131,10 @@ bool session_setting_is_name(const char *name);
 bool session_alter_system(struct session *session, struct moment deadline,
     const char *name, const char *value, struct why *why);
 
-/* The functions below are for the files that implement particular queries. They
- * must pass every parameter of a statement through session_quote(). */
+/*
+ * The functions below are for the files that implement particular queries.
+ * Those files must pass every parameter of a statement through session_quote().
+ */
 
 #define SESSION_COLUMNS_MAX 16
 

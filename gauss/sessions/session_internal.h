@@ -64,8 +64,11 @@ bool session_is_socket_directory(const char *text);
  */
 unsigned session_silences(const struct instance *instance);
 
-/* From now on, this process uses none of the ten sessions that openGauss
- * reserves for cm_agent; see session_open.c. */
+/*
+ * From now on, this process does not log in with the application name
+ * "cm_agent", for which openGauss reserves only ten sessions; see
+ * session_open.c.
+ */
 void session_open_unreserved(void);
 
 /*

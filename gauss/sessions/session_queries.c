@@ -199,11 +199,12 @@ parse_state_row(void *context, const char *const columns[])
 }
 
 /*
- * Returns true if the query should be retried. read_disable_conn_file() fails
- * with 42804 if replconninfo1 does not begin with localhost and localport, and
- * with 42883 if it does not exist: retry without it, so that the state of the
- * replay remains unknown. 55000 means that the role changed during the
- * statement.
+ * Returns true if the failed query for the server's state should be retried.
+ * openGauss's read_disable_conn_file() fails with SQLSTATE 42804 if
+ * replconninfo1 does not begin with localhost and localport, and with 42883 if
+ * the function does not exist. The retry then omits that function, so the state
+ * of the replay remains unknown. 55000 means that the server's role changed
+ * during the statement.
  */
 static bool
 may_ask_again(struct session *session)

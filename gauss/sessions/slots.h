@@ -22,7 +22,11 @@ struct why;
 
 struct slots {
 	bool is_known;
-	bool are_logged; /* enable_slot_log: standbys get the logical slots */
+	/*
+	 * The setting enable_slot_log is on, so the logical slots are
+	 * replicated to the standbys.
+	 */
+	bool are_logged;
 	uint8_t nlogical;
 	/*
 	 * Among the logical slots and the unused physical ones, the slot that

@@ -16,10 +16,11 @@ struct server_state;
 #define STATE_QUERY_COLUMNS 11
 
 /*
- * Returns the query for the server's state. With with_redo, it includes the
- * state of the replay from read_disable_conn_file(), which fails unless the
- * server's replconninfo1 begins with localhost and localport. Without
- * with_redo, replayed_all is false while no stream is up.
+ * Returns the query for the server's state. If with_redo is set, the query also
+ * reads whether replay is complete, with openGauss's read_disable_conn_file().
+ * That function fails unless the server's replconninfo1 begins with localhost
+ * and localport. Without with_redo, server_state.replayed_all is false while no
+ * stream is up.
  */
 const char *state_query_sql(bool with_redo);
 

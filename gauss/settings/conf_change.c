@@ -166,11 +166,14 @@ conf_text_unset(char *text, const char *name)
  * while they write a few files. */
 #define LOCK_AGAIN_MS 20
 
-/* The changed text may be longer by one line. */
+/* The size limit of postgresql.conf after a change, which may add one line. */
 #define CHANGED_MAX (CONF_FILE_MAX + 4096)
 
 struct conf {
-	/* Change only if this is the present value; NULL: always. */
+	/*
+	 * The setting is changed only if this is its present value; NULL
+	 * accepts any value.
+	 */
 	const char *from;
 	char path[PATH_MAX]; /* with symbolic links resolved */
 	char text[CONF_FILE_MAX];

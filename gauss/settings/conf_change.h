@@ -114,8 +114,9 @@ bool conf_change_is_link(const struct instance *instance);
 #define WRITE_STOP_SETTING "default_transaction_read_only"
 #define WRITE_STOP_ON      "oN"
 /*
- * The value of WRITE_STOP_SETTING while a write stop is being lifted. It stays
- * in postgresql.conf until the server is seen to accept writes, because a
+ * The value of default_transaction_read_only while a switchover's temporary
+ * read-only mode is being lifted. The odd spelling marks it as GaussHA's. It
+ * stays in postgresql.conf until the server is seen to accept writes, because a
  * reload can be skipped or interrupted.
  */
 #define WRITE_STOP_ENDING "oFf"

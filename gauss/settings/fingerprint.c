@@ -115,8 +115,10 @@ fingerprint_read_hba(const struct instance *instance,
 	return fingerprint_hash_hba(text, peers, npeers);
 }
 
-/* Gets the next setting that all nodes should share, with its name in lower
- * case. */
+/*
+ * Reads from postgresql.conf's text the next setting that should be equal on
+ * all nodes, with its name in lower case. Returns false at the end of the text.
+ */
 static bool
 next_shared_setting(const char **text, char ret_name[CONF_NAME_MAX],
     char ret_value[CONF_VALUE_MAX])

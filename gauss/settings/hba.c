@@ -431,7 +431,10 @@ hba_find_obstacle(const char *text, const char *user, const char *host)
 	return 0;
 }
 
-/* Returns true if the line admits only loopback, or one address of the list. */
+/*
+ * Returns true if the pg_hba.conf line admits only loopback, or only one of the
+ * addresses in `hosts`.
+ */
 static bool
 is_only_from(const struct hba_line *line, const char *hosts)
 {

@@ -49,7 +49,7 @@ unsigned hba_local_prefix(const char *address);
 
 struct hba_stranger {
 	unsigned line;
-	char from[64]; /* its address column */
+	char from[64]; /* the address column of that line of pg_hba.conf */
 };
 
 /* Finds the lines that trust user from any address other than loopback and

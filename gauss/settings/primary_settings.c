@@ -242,7 +242,8 @@ struct channel_end {
 struct settings_output {
 	char *text;
 	size_t size;
-	char refused[CONF_NAME_MAX]; /* a setting that cannot be written */
+	/* The name of a setting whose value cannot be written, or "". */
+	char refused[CONF_NAME_MAX];
 };
 
 static bool

@@ -38,7 +38,10 @@ struct primary_files {
 };
 
 enum piece_kind {
-	/* The message has no piece; GaussHA 0.5.0 sends only this kind. */
+	/*
+	 * The message neither carries nor requests a piece of a file. GaussHA
+	 * 0.5.0 sends only such messages.
+	 */
 	PIECE_NONE,
 	/* A request from a node that accepts the files in pieces. */
 	PIECE_WANTED,
@@ -129,8 +132,10 @@ struct standby_node {
 	char addresses[STANDBY_SETTINGS_ADDRESSES_MAX][64];
 };
 
-/* Returns true if replconninfo has local addresses, and this node has none of
- * them, as on a clone of another node. */
+/*
+ * Returns true if the replconninfo settings in `conf` name local addresses, but
+ * this node has none of them, as on a clone of another node.
+ */
 bool primary_settings_are_of_other_host(
     const char *conf, const struct standby_node *node);
 

@@ -254,8 +254,8 @@ readdress_mark_cascade(const struct instance *instance, const char *host,
 	remove_mark(plain);
 	remove_text(plain, " iscascade=false");
 	/*
-	 * Insert MARK before the first comma, because only the node's first
-	 * address counts.
+	 * Insert the cascade standby's options (MARK) before the first comma,
+	 * because only the node's first address counts.
 	 */
 	n = strcspn(plain, ",");
 	snprintf(value, sizeof(value), "%.*s%s%s", (int)n, plain,

@@ -102,7 +102,8 @@ const char *
 regions_counted_host(const struct regions *regions, int own,
     const struct peer_address *peers, unsigned npeers)
 {
-	unsigned counted = npeers; /* npeers means none */
+	/* The index in peers[] of the host to return, or npeers for none. */
+	unsigned counted = npeers;
 
 	for (unsigned i = 0; i < npeers; i++) {
 		int side = regions_find(regions, peers[i].host);

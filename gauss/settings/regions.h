@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * regions.h - the value of the parameter regions, such as
+ * regions.h - the value of the resource parameter "regions", such as
  * "north=10.0.1.11,10.0.1.12 south=10.0.2.11,10.0.2.12". Pure.
  */
 #ifndef GAUSS_SETTINGS_REGIONS_H

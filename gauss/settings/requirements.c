@@ -175,8 +175,10 @@ has_program(const struct examination *exam, struct why *why)
 	return is_accessible(path, X_OK, why);
 }
 
-/* Checks only for read access, because the disk check already reports a
- * read-only file system. */
+/*
+ * Checks that pg_control is readable. Write access is not checked, because the
+ * agent's check of the disk already reports a read-only file system.
+ */
 static bool
 has_control_file(const struct examination *exam, struct why *why)
 {

@@ -28,8 +28,8 @@ struct requirements {
 	 * synchronous_standby_names, which changes at every failover. */
 	uint32_t stamp;
 	/*
-	 * As stamp, but includes synchronous_standby_names and the line
-	 * numbers.
+	 * A hash like `stamp`, which also covers synchronous_standby_names and
+	 * the line numbers of the settings.
 	 */
 	uint32_t exact_stamp;
 };
@@ -48,7 +48,10 @@ bool requirements_examine_file(const struct instance *instance,
     const char *file, struct moment deadline,
     struct requirements *ret_requirements);
 
-/* As requirements_examine(), but runs only volumes_examine(). */
+/*
+ * As requirements_examine(), but checks only that the directories with the WAL,
+ * the tablespaces and other data are present (volumes_examine()).
+ */
 bool requirements_examine_volumes(const struct instance *instance,
     struct moment deadline, struct defect *ret_defect);
 

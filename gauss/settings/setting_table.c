@@ -22,7 +22,11 @@ struct subject {
 };
 
 struct setting_row {
-	const char *name;     /* may be a pattern if the row checks no value */
+	/*
+	 * The setting's name. It may be a pattern such as "*_port" if the row
+	 * does not check the value.
+	 */
+	const char *name;
 	const char *fallback; /* openGauss's default */
 	const char *unit;     /* assumed for a number without a unit */
 	/* A check of the value alone, and the reason to report if it fails. */
@@ -35,8 +39,10 @@ struct setting_row {
 	 * Returns true for a value that protects commits or restricts access.
 	 */
 	bool (*protects)(const char *text);
-	/* A better value than the default; reason then says what is wrong with
-	 * the default. */
+	/*
+	 * A value that is recommended instead of the default. The member
+	 * `reason` then says what is wrong with the default.
+	 */
 	const char *advised;
 	/*
 	 * A lower bound of the shared memory that the setting costs, in bytes.
@@ -44,12 +50,19 @@ struct setting_row {
 	 * number times the value times the number of sessions.
 	 */
 	double shared_bytes;
-	const char *refusal; /* why gaussha set refuses every value */
-	/* The value may differ between nodes; implied if refusal is set. */
+	const char *refusal; /* why "gaussha set" refuses every value */
+	/*
+	 * The value may differ between nodes. A row with a `refusal` implies
+	 * this.
+	 */
 	bool may_differ;
-	/* The safe value takes effect only after a restart. */
+	/*
+	 * Changing the setting to the value `safe` takes effect only after a
+	 * restart.
+	 */
 	bool needs_restart;
-	enum harm_grade grade; /* applies if is_bad() returns true */
+	/* How harmful a value is for which is_bad() returns true. */
+	enum harm_grade grade;
 };
 
 static double least_shared_bytes(
@@ -507,10 +520,10 @@ static const struct setting_row rows[] = {
 	{ "xlog_lock_file_path", .refusal = of_node },
 
 	/*
-	 * These settings are specific to a node too, but the primary's values
-	 * overwrite a standby's. The first row is an exception to the pattern
-	 * "*_directory"; its value may differ between nodes, because GaussHA
-	 * 0.6.0 does not compare it.
+	 * These settings are specific to a node too, but a standby's values are
+	 * overwritten when it receives the primary's postgresql.conf. The first
+	 * row exempts one setting from the pattern "*_directory". That setting
+	 * may differ between nodes, because GaussHA 0.6.0 does not compare it.
 	 */
 	{ "enable_access_server_directory", .may_differ = true },
 	{ "*_directory", .refusal = is_copied },

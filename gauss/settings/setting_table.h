@@ -39,10 +39,13 @@ struct setting_facts {
 	unsigned nstandbys, nslots;
 };
 
-/* How harmful the value of a setting is. gaussha set accepts only HARM_NONE. */
+/*
+ * How harmful the value of a setting is. "gaussha set" accepts only HARM_NONE.
+ */
 enum harm_grade {
 	HARM_NONE,
-	HARM_RISK, /* the harm depends on facts that are not known */
+	/* The value may be harmful, depending on facts that are not known. */
+	HARM_RISK,
 	HARM_FAULT,
 	HARM_FATAL, /* the next start is certain to fail */
 };
@@ -75,7 +78,10 @@ const char *setting_table_text(
 double setting_table_number(
     const struct setting_facts *facts, const char *name);
 
-/* Finds the next harmful value. *position is 0 for the first call. */
+/*
+ * Finds the next setting with a harmful value, and returns false if there is
+ * none. *position is 0 for the first call.
+ */
 bool decide_setting_next_harmful(const struct setting_facts *facts,
     unsigned *position, struct harmful_setting *ret_harmful);
 
@@ -87,8 +93,10 @@ bool decide_setting_next_harmful(const struct setting_facts *facts,
 bool decide_setting_next_advice(const struct setting_facts *facts,
     unsigned *position, struct setting_advice *ret_advice);
 
-/* Returns false and sets *why if gaussha set must refuse this value regardless
- * of the cluster's state. The name is in lower case. */
+/*
+ * Returns false and sets *why if "gaussha set" must refuse this value
+ * regardless of the cluster's state. The name is in lower case.
+ */
 bool decide_setting_may_set(
     const char *name, const char *value, struct why *why);
 

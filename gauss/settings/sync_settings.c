@@ -18,8 +18,10 @@
 struct bypass {
 	enum sync_settings_bypass bypass;
 	const char *text;
-	const char *setting; /* NULL if only a restart helps */
-	const char *value;   /* value that removes the bypass */
+	/* The setting to correct; NULL if only a restart helps. */
+	const char *setting;
+	/* The value with which commits wait for standbys again. */
+	const char *value;
 };
 
 static const struct bypass bypasses_known[] = {
@@ -121,10 +123,11 @@ sync_settings_is_file_level_enough(const struct instance *instance)
 }
 
 /*
- * Removes the bypass SYNC_SETTINGS_COMMIT_LEVEL if only this session has it.
- * ALTER ROLE and ALTER DATABASE can set another synchronous_commit for some
- * sessions, possibly including this one. That is a client's own choice and does
- * not affect other sessions, so check the level in postgresql.conf instead.
+ * Clears the bit SYNC_SETTINGS_COMMIT_LEVEL (synchronous_commit is too low) if
+ * only this session has the low value. ALTER ROLE and ALTER DATABASE can set
+ * another synchronous_commit for some sessions, possibly including this one.
+ * That is a client's own choice and does not affect other sessions, so check
+ * the level in postgresql.conf instead.
  */
 static bool
 ignore_session_level(const struct instance *instance, struct session *session,
@@ -188,8 +191,11 @@ change_settings(const struct instance *instance, struct moment deadline,
 	return true;
 }
 
-/* Reloads the settings until no bypass is left. The server skips a reload if
- * postgresql.conf is locked at that moment. */
+/*
+ * Reloads the settings until none of them lets a commit skip the standbys. One
+ * reload may not suffice, because the server skips it if postgresql.conf is
+ * locked at that moment.
+ */
 static bool
 await_closed(const struct instance *instance, struct session *session,
     struct moment deadline, struct why *why)
@@ -224,7 +230,7 @@ sync_settings_close(const struct instance *instance, struct session *session,
 enum names_token {
 	TOKEN_END,
 	TOKEN_NAME,
-	TOKEN_NUMBER, /* may also be a name */
+	TOKEN_NUMBER, /* digits: a count, or the name of a standby */
 	TOKEN_ANY,
 	TOKEN_FIRST,
 	TOKEN_COMMA,

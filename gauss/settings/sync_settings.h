@@ -45,16 +45,23 @@ struct sync_settings {
 	/* value of synchronous_standby_names */
 	char names[SYNC_SETTINGS_NAMES_MAX];
 	/*
-	 * Not 0 if synchronous_commit is remote_apply. In replies from the
-	 * keeper's database worker of a GaussHA version before 0.6.0, this byte
-	 * is only padding.
+	 * Not 0 if synchronous_commit is remote_apply. The byte is meaningless
+	 * (padding) if the structure comes from a keeper's child process of a
+	 * GaussHA version before 0.6.0.
 	 */
 	unsigned char awaits_replay;
-	unsigned bypasses; /* 0 if there are none */
+	/*
+	 * The settings that let a commit skip the standbys, as bits of enum
+	 * sync_settings_bypass; 0 if there are none.
+	 */
+	unsigned bypasses;
 };
 
-/* Reads the running server's settings. Detects every bypass except
- * SYNC_SETTINGS_NORMAL_MODE. */
+/*
+ * Reads the running server's synchronous_standby_names, and finds the settings
+ * that let a commit skip the standbys. Does not detect
+ * SYNC_SETTINGS_NORMAL_MODE.
+ */
 bool sync_settings_observe(const struct instance *instance,
     struct session *session, struct moment deadline,
     struct sync_settings *ret_guard, struct why *why);
@@ -74,7 +81,9 @@ bool sync_settings_close(const struct instance *instance,
  * until a standby has them on disk. */
 bool sync_settings_is_file_level_enough(const struct instance *instance);
 
-/* Describes the bypasses for users: "most_available_sync is on and ...", or "".
+/*
+ * Describes bits of enum sync_settings_bypass for users, as in
+ * "most_available_sync is on and ...". Returns "" if no bit is set.
  */
 const char *sync_settings_text(unsigned bypasses, char *buf, size_t size);
 

@@ -27,8 +27,12 @@ struct wal_version {
 	/* Valid pages; 0 if the file is not openGauss's WAL. */
 	unsigned npages;
 	uint64_t address; /* WAL position of the first page */
-	uint32_t term;    /* highest term in the records */
-	uint32_t hash;    /* hash of the records */
+	/*
+	 * The highest term (openGauss's counter of failovers) in the file's WAL
+	 * records.
+	 */
+	uint32_t term;
+	uint32_t hash; /* hash of the records */
 };
 
 /* Adds the file's next page. Returns false once the file's valid WAL has ended.

@@ -20,7 +20,11 @@
  * before_s. */
 struct wal_commits {
 	time_t before_s; /* ignore commits from this time on; 0: no limit */
-	time_t reach_s;  /* last whole second before the last commit, or 0 */
+	/*
+	 * The latest time to which this file can be recovered: the last whole
+	 * second before its last commit, or 0.
+	 */
+	time_t reach_s;
 	bool has_later;  /* a commit was ignored because of before_s */
 	unsigned npages; /* 0 if the file is not WAL */
 	uint64_t address;
@@ -48,8 +52,12 @@ struct wal_end {
 	 */
 	time_t before_s;
 	struct lsn first, last; /* where its first and last file begin */
-	bool has_gap;   /* later files of the same history follow a gap */
-	time_t reach_s; /* as in struct wal_commits, or WAL_END_UNKNOWN */
+	bool has_gap; /* later files of the same history follow a gap */
+	/*
+	 * The latest time to which the sequence can be recovered, or
+	 * WAL_END_UNKNOWN.
+	 */
+	time_t reach_s;
 };
 
 struct wal_ends {
@@ -61,8 +69,8 @@ struct wal_ends_request {
 	const char *directory;
 	const struct archived_wal *archive;
 	/*
-	 * Time of the last restore, which the archive may not have noted; 0 if
-	 * there was none.
+	 * The time of the last restore of the database, or 0 if there was none.
+	 * The archive may lack the file that records this restore.
 	 */
 	time_t last_restore_s;
 	/*

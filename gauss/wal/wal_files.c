@@ -110,8 +110,11 @@ wal_archive_observe(const struct instance *instance, struct lsn end,
 	return true;
 }
 
-/* Checks the position in the file's first page, because a recycled file has a
- * new name but still its old WAL. */
+/*
+ * Returns true if the file contains the WAL from `begin` on. Checks the
+ * position in its first page, because a recycled file has a new name but still
+ * its old WAL.
+ */
 static bool
 has_own_wal(int directory_fd, const char *name, struct lsn begin)
 {
@@ -195,8 +198,11 @@ mark_ready(int status_fd, const char *name)
 	return fd >= 0 && close(fd) == 0;
 }
 
-/* Corrects the archive status of one file of pg_xlog. Returns false on an
- * error. */
+/*
+ * Marks one file of pg_xlog as archived if it begins before `from`, and
+ * otherwise as waiting to be archived if it is complete at `end`. Returns false
+ * on an error.
+ */
 static bool
 correct_status(int status_fd, const char *name, struct lsn from, struct lsn end)
 {

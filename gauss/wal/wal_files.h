@@ -26,7 +26,10 @@ struct why;
  */
 
 #define WAL_ARCHIVE_FILE_BYTES (UINT64_C(16) * 1024 * 1024)
-/* A position before all WAL: any file may be missing in the archive. */
+/*
+ * A value for wal_archive.from if it is unknown how much WAL is archived. It is
+ * before all WAL, so any file may be missing in the archive.
+ */
 #define WAL_ARCHIVE_UNKNOWN 1
 
 struct wal_archive {
@@ -89,9 +92,9 @@ struct archived_file {
 	time_t time;   /* when the file was archived, or the restore ran */
 	time_t target; /* the restore's target time; 0: unknown */
 	/*
-	 * Only for an entry that records a restore: of the files that were
-	 * archived before the restore and have since been renamed to NAME.TIME,
-	 * the time at which the latest was archived, or 0.
+	 * Only for an entry that records a restore: the latest time before the
+	 * restore at which a file was archived that has since been replaced,
+	 * and renamed to NAME.TIME. It is 0 if there is no such file.
 	 */
 	time_t displaced;
 };
