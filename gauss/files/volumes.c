@@ -57,8 +57,8 @@ describe_volume(const char *datadir, const char *parent, const char *name,
 }
 
 /*
- * Returns true for an entry of pg_tblspc that the server uses: one that is
- * named by an OID, or pgsql_tmp.
+ * Returns true for an entry of the directory "base" or "pg_tblspc" that the
+ * server uses: one that is named by an OID, or pgsql_tmp.
  */
 static bool
 is_used(const char *name)
