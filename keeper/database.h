@@ -78,7 +78,10 @@ struct keeper;
 #define DATABASE_TAG_WATERMARK 3u
 #define DATABASE_TAG_ENDING    4u
 
-/* The progress of this node's promotion. */
+/*
+ * How far this node is in obtaining a grant, the keepers' permission to promote
+ * it.
+ */
 enum database_grant {
 	DATABASE_GRANT_NONE,
 	DATABASE_GRANT_ASKED, /* this node has requested the grant */
@@ -88,8 +91,12 @@ enum database_grant {
 
 struct database {
 	char name[WIRE_NAME_MAX]; /* "": unused slot */
-	uint32_t tag;             /* a multiple of DATABASE_TAGS */
-	uint32_t self;            /* node id; 0: not known yet */
+	/*
+	 * The base of this database's tags in the disk queue; a multiple of
+	 * DATABASE_TAGS.
+	 */
+	uint32_t tag;
+	uint32_t self; /* node id; 0: not known yet */
 	struct keeper *keeper;
 	struct request_registration registration;
 	bool is_registered;
@@ -103,7 +110,7 @@ struct database {
 	 * may still contain the name. */
 	char application_name[REPORT_NAME_MAX];
 
-	/* The core. */
+	/* The state that keeper/core/ uses to decide on promotions. */
 	CORE_STATE struct view view;
 	CORE_STATE enum database_grant grant;
 	CORE_STATE struct view_run view_run;
@@ -128,7 +135,10 @@ struct database {
 	struct access_state access;
 	/* The weakest of the other nodes' packet filters. */
 	enum access_proof others_access;
-	/* The last order for this node to set the rules of local_access. */
+	/*
+	 * The last message that ordered this node to set the packet filter
+	 * rules of the parameter "local_access".
+	 */
 	struct close_order order;
 	struct moment ordered_at; /* when that order arrived; 0: no order */
 	struct own_defect own_defect;
@@ -137,7 +147,11 @@ struct database {
 	bool has_primary;
 	bool is_orphaned;             /* a primary was lost recently */
 	struct moment had_primary_at; /* when a primary last reported */
-	struct moment active_at;      /* when a view was last active */
+	/*
+	 * When this keeper was last in an active view, that is, in contact with
+	 * a majority of the keepers.
+	 */
+	struct moment active_at;
 	/* When this primary began to reach fewer gateways than a standby; 0: it
 	 * does not. */
 	struct moment out_of_reach_since;

@@ -55,11 +55,11 @@
 
 /* clang-format off */
 #define KEEPER_IO(X) \
-	/* Clocks, chance and the event loop. */ \
+	/* Clocks, random numbers and the event loop. */ \
 	X(moment_now) X(host_clock_us) X(getrandom) \
 	X(loop_set) X(loop_unset) X(loop_watch) X(loop_unwatch) X(loop_end) \
 	X(close) \
-	/* Corosync, and the direct messages beside it. */ \
+	/* Corosync, and the messages that nodes exchange without it. */ \
 	X(corosync_worker_start) X(corosync_worker_stop) \
 	X(corosync_worker_send) X(corosync_worker_receive) \
 	X(corosync_worker_ask) X(corosync_worker_expect) \
@@ -73,7 +73,7 @@
 	X(store_list) X(store_read) X(store_read_state) X(store_read_history) \
 	X(store_read_exported) X(store_read_watermark) X(store_read_fencings) \
 	X(store_keep_as_former) \
-	/* Files for the next keeper and of the agents. */ \
+	/* Files that the next keeper process or the agents read or write. */ \
 	X(own_file_replace) X(small_file_read) X(small_file_read_head) \
 	X(small_file_write_like) X(small_file_remove) \
 	X(registry_init) X(registry_save) X(registry_load) X(registry_forget) \

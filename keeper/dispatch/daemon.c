@@ -37,8 +37,10 @@ regroup_stalls(struct keeper *keeper, uint32_t self,
 	stalls_on_group(keeper, group->nnodes, now);
 }
 
-/* Passes all members of the group to the quorum device's state, including those
- * that connection_exclude() has left out of group. */
+/*
+ * Passes all members of the group to the quorum device's state, including those
+ * that connection_exclude() has left out of the argument "group".
+ */
 static void
 regroup_qdevice(struct keeper *keeper, uint32_t self,
     const struct partition_group *group, struct moment now)
@@ -88,11 +90,11 @@ notify_systemd(struct keeper *keeper, struct moment now)
 }
 
 /*
- * The modules of a node; their order matters. A tick runs from the top, so that
- * the lease follows what the databases need now. A change of the group runs
- * from the bottom, so that fencing and lease know the group before a database
- * acts on it, and so that this node's introduction (identity.h) is its first
- * message.
+ * The keeper's modules; their order matters. A tick calls them from the top, so
+ * that the lease follows what the databases need now. A change of the group
+ * calls them from the bottom, so that the fencing and lease modules know the
+ * group before a database acts on it, and so that the first message to a new
+ * group is the one that identifies this node (identity.h).
  */
 static const struct module {
 	void (*tick)(struct keeper *keeper, struct moment now);

@@ -25,7 +25,7 @@ struct request;
 struct daemon {
 	struct why write_failure; /* the last failed write that was logged */
 	struct loop_timer tick;
-	int64_t tick_ms; /* the present interval of tick */
+	int64_t tick_ms; /* the present interval between two ticks */
 	bool has_failed;
 };
 
@@ -52,8 +52,10 @@ void daemon_on_verdict(struct keeper *keeper,
 void daemon_on_message(
     struct keeper *keeper, uint32_t sender, const void *bytes, size_t nbytes);
 
-/* Corosync has reported its settings, on which the lease's times depend, and
- * the votes that the quorum device casts in that ring. */
+/*
+ * Corosync has reported its settings, on which the lease's times depend, and
+ * the votes that the quorum device casts in the Corosync ring "ring".
+ */
 void daemon_on_tally(struct keeper *keeper, const struct lease_times *times,
     unsigned cast_votes, struct ring ring);
 

@@ -12,7 +12,10 @@
 
 struct keeper;
 
-/* found is the stored record, or NULL if there is none. */
+/*
+ * "found" is the state that was read from the database's record file, or NULL
+ * if there is none.
+ */
 void database_events_init(struct database *database, const char *name,
     uint32_t tag, struct keeper *keeper, const struct stored_state *found,
     const struct history *history);

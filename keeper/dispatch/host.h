@@ -31,7 +31,8 @@ struct instance_opening {
  * until the disk responds again.
  *
  * The event loop waits meanwhile, because the agent that registers the database
- * needs the result. A second is less than the lowest tolerance.
+ * needs the result. Even the shortest stall that a cluster can be set to
+ * tolerate is longer than a second.
  */
 enum ocf_status host_open_instance(struct instance_opening *opening,
     const struct request_registration *registration, uid_t uid,

@@ -59,9 +59,10 @@ worker_ready(void *context)
 }
 
 /*
- * Sets links->awaited to the absent node whose data a promotion needs. The node
- * stays set after the view has ended, because the node's own return changes
- * Corosync's ring, which ends the view.
+ * Sets links->awaited to the absent node whose data a promotion needs. The
+ * value is kept for a while after no promotion reports that need any more,
+ * because the node's own return changes Corosync's ring, and no promotion can
+ * be judged until the keepers have agreed on their members again.
  */
 static void
 update_awaited(struct keeper *keeper, struct moment now)
@@ -89,8 +90,11 @@ void
 link_events_start(struct keeper *keeper)
 {
 	links_start(keeper, worker_ready);
-	/* Send the roster to the link worker at once, because the worker needs
-	 * it before it judges any other node. */
+	/*
+	 * Send the identities of the cluster's nodes (cpg/roster.h) to the link
+	 * worker at once, because the worker needs them before it judges any
+	 * other node.
+	 */
 	link_events_tick(keeper);
 }
 

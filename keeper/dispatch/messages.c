@@ -81,9 +81,9 @@ on_liveness(struct keeper *keeper, uint32_t sender,
 }
 
 /*
- * Handles a packet of the kind SILENT_KEEPER_KIND_HERE. That kind is also used
- * for introductions (identity.h) and remote commands, because keepers of older
- * versions then skip them silently.
+ * Handles a packet of the kind SILENT_KEEPER_KIND_HERE, by which a keeper shows
+ * that it responds. The messages of identity.h and remote commands use that
+ * kind too, because keepers of older GaussHA versions then skip them silently.
  */
 static bool
 on_here(struct keeper *keeper, uint32_t sender,

@@ -281,8 +281,11 @@ handle_found(struct database *database, const struct db_worker_answer *answer,
 	observer_tick(database, now);
 }
 
-/* If the data directory has no incarnation yet, has the worker create one. The
- * rules of synchronous standbys identify a node's data by it. */
+/*
+ * If the data directory has no incarnation (the id of its content) yet, has the
+ * database worker create one. The keepers identify a synchronous standby's data
+ * by that id.
+ */
 static void
 assign_incarnation(struct database *database, struct moment now)
 {
@@ -380,8 +383,9 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 			store_survey(&database->observer, answer);
 		else if (!database->observer.has_answered)
 			/*
-			 * Repeat the survey with the next observation, because
-			 * a rebuild may be waiting for the first survey.
+			 * Request the survey of the database's files and
+			 * settings again with the next observation, because a
+			 * rebuild may be waiting for its first result.
 			 */
 			database->observer.surveyed_at = MOMENT_UNSET;
 		store_denial(&database->observer, answer);

@@ -121,9 +121,12 @@ waits_for_long(const struct database *database, struct moment now)
 	       SHORT_MS;
 }
 
-/* Returns true if this primary has run without a valid grant for SHORT_MS. The
- * delay avoids a warning about a primary that ran before GaussHA managed it,
- * which gets its first grant within that time. */
+/*
+ * Returns true if this primary has run for SHORT_MS without a valid grant (the
+ * keepers' permission to be primary). The delay avoids a warning about a
+ * primary that ran before GaussHA managed it, which gets its first grant within
+ * that time.
+ */
 static bool
 is_stray(const struct database *database, struct moment now)
 {

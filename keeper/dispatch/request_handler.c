@@ -215,9 +215,10 @@ release_database(const struct exchange *exchange)
 	}
 	next = *record;
 	/*
-	 * Clear the primary and the rules only in a region that leads. The
-	 * record of a following region has a rule that marks it as following,
-	 * and without that rule the region would lead.
+	 * Clear the recorded primary and the rules of synchronous standbys only
+	 * if this region is the one that may have the primary. In the other
+	 * region, a special rule in the record marks the region as following,
+	 * and without that rule it would promote a node too.
 	 */
 	if (region_state_leads(database)) {
 		next.primary = (struct member){ 0 };
@@ -395,8 +396,8 @@ reply_with_settings(const struct exchange *exchange)
 	}
 	memcpy(text, settings, sizeof(*settings));
 	/*
-	 * Leave out the member piece if it is unused, because the agent of
-	 * GaussHA 0.5.0 expects the structure without it.
+	 * Leave out the struct member "piece" if it is unused, because the
+	 * agent of GaussHA 0.5.0 expects the structure without it.
 	 */
 	answer->ntext = settings->piece.kind == PIECE_NONE
 			    ? offsetof(struct primary_settings, piece)
@@ -438,8 +439,9 @@ close_ports(const struct exchange *exchange)
 			    peer->report.access.problem);
 	}
 	/*
-	 * Also wait until this keeper has received its own order from Corosync.
-	 * Before that, the nodes' reports may describe rules for another port.
+	 * Also wait until Corosync has delivered this close_order back to this
+	 * keeper. Before that, the nodes' reports may describe packet filter
+	 * rules for another port.
 	 */
 	if (nnodes >= request->registration.nnodes &&
 	    database->order.port == order.port)
@@ -566,8 +568,10 @@ enum scope {
 	OF_NEW_DATABASE /* the database is added if necessary */
 };
 
-/* Root may send every request. Members of haclient may read, and do what they
- * could do with Pacemaker's own tools as well. */
+/*
+ * Root may send every request. Members of the Unix group haclient may send only
+ * those that read, or that do what Pacemaker's own tools allow them too.
+ */
 enum permission { ROOT_ONLY, MEMBERS_TOO };
 
 static const struct request_handler {

@@ -402,8 +402,8 @@ access_nodes_refuse(const struct access_nodes *nodes, uint32_t id)
 }
 
 /*
- * Returns true if replconninfo has this node, or has a host that Corosync does
- * not know, which may be any node.
+ * Returns true if this node's replconninfo lists the given node, or lists a
+ * host that Corosync does not know, which could be the given node.
  */
 static bool
 may_be_listed(

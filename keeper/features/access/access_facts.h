@@ -36,8 +36,11 @@ enum access_claim {
 	/* No rules: the port is privileged, or another user's database has
 	 * claimed it. */
 	ACCESS_CLAIM_NONE,
-	/* At every check so far, another user's process was listening on one of
-	 * the ports. That process stays reachable from other machines. */
+	/*
+	 * At every check so far, another user's process was listening on one of
+	 * the ports. The packet filter leaves that process reachable from other
+	 * machines.
+	 */
 	ACCESS_CLAIM_SHARED,
 	/* At some check, no other user was listening on the ports. From then on
 	 * they belong to the database, also while it is stopped. */
@@ -60,8 +63,10 @@ struct access_needs {
 
 /* The addresses of both regions. */
 struct access_regions {
-	/* Hash of the parameter regions, from access_proof_mark(); 0 if the
-	 * parameter is not known. */
+	/*
+	 * Hash of the parameter "regions", from access_proof_mark(); 0 if the
+	 * parameter is not known.
+	 */
 	uint32_t mark;
 	unsigned n;
 	struct address addresses[ACCESS_REGIONS_MAX];
@@ -69,7 +74,8 @@ struct access_regions {
 
 /* What is known of the other nodes' packet filters: access_nodes_judge(). */
 struct access_nodes {
-	bool refuses_others; /* also refuse nodes that are not listed below */
+	/* Also refuse connections from nodes that are not listed below. */
+	bool refuses_others;
 	unsigned n;
 	struct access_node {
 		uint32_t id;
@@ -82,8 +88,9 @@ struct access_database {
 	char name[WIRE_NAME_MAX];
 	enum local_access access;
 	uid_t owner;
-	unsigned port;           /* the replication port is port + 1 */
-	enum access_claim claim; /* how far the rules may close both ports */
+	unsigned port; /* the replication port is port + 1 */
+	/* How far the packet filter may close both ports. */
+	enum access_claim claim;
 	/* A sentence on why the rules leave a way to the database open, or "".
 	 * See access_opening_find(). */
 	char opening[ACCESS_PROBLEM_MAX];
@@ -112,7 +119,7 @@ struct access_facts {
 	struct config cluster;
 };
 
-/* Returns false if there are no rules to set. */
+/* Returns false if no database needs packet filter rules. */
 bool access_facts_need_rules(const struct access_facts *facts);
 
 /* Encode and decode the contents of ACCESS_FACTS_FILE. They return 0 or false
@@ -144,14 +151,14 @@ void access_port_judge(
  */
 
 /*
- * Parses the addresses of the parameter regions. An invalid value changes
+ * Parses the addresses of the parameter "regions". An invalid value changes
  * nothing, so that a typing error opens nothing.
  */
 void access_region_parse(const char *text, struct access_regions *regions);
 
 /*
- * Adds the other region to cluster, as one node that has all its addresses.
- * regions is the value of that parameter.
+ * Adds the other region to *cluster, as one node that has all of that region's
+ * addresses. "regions" is the value of the resource parameter of that name.
  */
 void access_region_add(const char *regions, struct config *cluster);
 
@@ -173,8 +180,10 @@ struct access_routes {
 				after this database's port; 0: there is none */
 };
 
-/* Sets ret_opening to a sentence, or to "" if the rules close everything.
- * cluster has Corosync's addresses. */
+/*
+ * Sets ret_opening to a sentence on how the database can be reached despite the
+ * packet filter, or to "" if it cannot. *cluster has Corosync's addresses.
+ */
 void access_opening_find(const struct access_routes *routes,
     const struct config *cluster, char *ret_opening, size_t size);
 
@@ -200,17 +209,23 @@ struct access_neighbours {
 	const struct peers *peers;
 	/* The hosts of this node's replconninfo; NULL if they are not known. */
 	const char *hosts;
-	/* The value of the parameter regions; valid only if hosts is not
-	 * NULL. */
+	/*
+	 * The value of the parameter "regions"; valid only if hosts is not
+	 * NULL.
+	 */
 	const char *regions;
 	/*
-	 * Not lite mode: the keepers choose the synchronous standbys, so no
-	 * commit waits for a server that no agent has registered.
+	 * True unless mode=lite. The keepers then choose the synchronous
+	 * standbys, so no commit waits for a server that no agent has
+	 * registered.
 	 */
 	bool is_full;
 };
 
-/* Updates database->nodes. */
+/*
+ * Decides which other nodes the packet filter refuses, and stores that in
+ * database->nodes.
+ */
 void access_nodes_judge(const struct access_neighbours *neighbours,
     struct access_database *database);
 
@@ -220,7 +235,10 @@ bool access_nodes_refuse(const struct access_nodes *nodes, uint32_t id);
  * packet filter (access_proof.h). */
 enum access_proof access_nodes_proof(const struct access_nodes *nodes);
 
-/* Must be called when the parameter regions has changed. */
+/*
+ * Forgets how well the other nodes' packet filters protect the database. Must
+ * be called when the parameter "regions" has changed.
+ */
 void access_nodes_forget_proofs(struct access_nodes *nodes);
 
 #endif

@@ -47,7 +47,10 @@ access_plan_find(const struct access_facts *facts, const char *name)
 	return i;
 }
 
-/* Returns true if these values of the parameters need rules. */
+/*
+ * Returns true if these values of the two resource parameters need packet
+ * filter rules.
+ */
 static bool
 access_plan_is_wanted(unsigned local_access, const char *replication_access)
 {
@@ -205,7 +208,10 @@ judge_nodes(
 	access_nodes_judge(&neighbours, &plan->facts.databases[index]);
 }
 
-/* Adds a database that the keeper knows. former: its last facts, or NULL. */
+/*
+ * Adds a database that the keeper knows to the plan for the packet filter.
+ * "former" is the database's entry in the last plan, or NULL.
+ */
 static void
 add_known(const struct database *database, struct access_last_run *run,
     const struct access_database *former, struct moment now,
@@ -240,8 +246,10 @@ add_known(const struct database *database, struct access_last_run *run,
 	judge_nodes(database, plan, plan->facts.n++);
 }
 
-/* Returns true if former holds the rules of an abandoned gaussha create, and
- * another database uses their port now. */
+/*
+ * Returns true if the entry "former" is left over from an abandoned gaussha
+ * create, and another database uses its port now.
+ */
 static bool
 is_superseded(struct keeper *keeper, const struct access_facts *last,
     const struct access_database *former, struct moment now)
@@ -258,8 +266,9 @@ is_superseded(struct keeper *keeper, const struct access_facts *last,
 }
 
 /*
- * Makes the next plan. is_over says for each database of last whether an agent
- * has ended its rules.
+ * Collects the input for the next update of the packet filter. is_over says for
+ * each database in *last whether an agent has requested the removal of its
+ * rules.
  */
 static void
 access_plan_make(struct keeper *keeper, const struct access_facts *last,
@@ -307,8 +316,10 @@ access_plan_make(struct keeper *keeper, const struct access_facts *last,
 /* Time that Corosync needs to reload its configuration. */
 #define RELOAD_MS 3000
 
-/* Reported in place of the hash from access_proof_mark() while the parameter
- * regions is not known. */
+/*
+ * Reported in place of the hash from access_proof_mark() while the parameter
+ * "regions" is not known.
+ */
 #define MARK_UNKNOWN 1
 
 /* The functions up to write_rules() run in a child process, because asking
@@ -389,7 +400,10 @@ write_rules(const void *subject)
 	    &filter->outcome->why, "Corosync's addresses are not known");
 }
 
-/* Stores the facts for the next keeper if they have changed. */
+/*
+ * Writes the input of the packet filter rules to a file if it has changed, so
+ * that the next keeper process can set the same rules.
+ */
 static void
 store_facts(struct keeper *keeper)
 {
@@ -444,7 +458,10 @@ access_filter_is_wanted(const struct request_registration *registration)
 	    registration->local_access, registration->replication_access);
 }
 
-/* Describes the rules after the last attempt to write them. */
+/*
+ * Describes which packet filter rules protect the database after the last
+ * attempt to write them.
+ */
 static void
 describe_rules(const struct database *database, struct access_state *ret_state)
 {

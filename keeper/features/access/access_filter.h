@@ -63,7 +63,8 @@ struct access_outcome {
 /* The state of access_filter.c. */
 struct access_filter {
 	struct background_task writer;
-	struct access_plan plan; /* the last one written, or attempted */
+	/* The input of the last attempt to write the rules. */
+	struct access_plan plan;
 	/* For each database of the plan: its agent has stopped it, and its
 	 * rules are to be removed. */
 	bool is_over[DATABASES_MAX];

@@ -61,7 +61,8 @@ enum state { STATE_NEW, STATE_ASKED, STATE_HOLDS, STATE_ENDS };
 struct page {
 	sem_t asked;
 	atomic_int state;
-	bool is_last; /* the text only deletes the table */
+	/* "text" has no rules, and only deletes the nftables table. */
+	bool is_last;
 	char text[ACCESS_RULES_TEXT_MAX];
 };
 

@@ -15,11 +15,17 @@ struct report;
 
 /* Which rules of the parameter local_access the node's packet filter has. */
 struct access_state {
-	unsigned rules; /* 0: not known; otherwise 1 + enum local_access */
+	/*
+	 * 0: not known; otherwise 1 + the enum local_access that the packet
+	 * filter enforces.
+	 */
+	unsigned rules;
 	char problem[ACCESS_PROBLEM_MAX]; /* what is missing and why, or "" */
-	/* Hash (access_proof_mark()) of the parameter regions for which the
-	 * rules were written. 0 if the node has no rules, or runs a GaussHA
-	 * before 0.6.0. */
+	/*
+	 * Hash (access_proof_mark()) of the value that the resource parameter
+	 * "regions" had when the packet filter rules were written. 0 if the
+	 * node has no rules, or runs a GaussHA before 0.6.0.
+	 */
 	uint32_t regions;
 };
 
@@ -28,16 +34,21 @@ enum access_proof {
 	 * rules cover the other region only while the database runs. */
 	ACCESS_PROOF_UNKNOWN,
 	ACCESS_PROOF_WEAK, /* other users of a node can connect */
-	/* The node has the rules of local_access=owner, and they cover the
-	 * present value of the parameter regions. */
+	/*
+	 * The node has the rules of local_access=owner, and they cover the
+	 * present value of the parameter "regions".
+	 */
 	ACCESS_PROOF_FULL,
 };
 
-/* Returns a hash of a value of the parameter regions. It is never 0. */
+/* Returns a hash of a value of the parameter "regions". It is never 0. */
 uint32_t access_proof_mark(const char *regions);
 
-/* Returns how well the reporting node's packet filter protects the database.
- * mark is access_proof_mark() of the present parameter regions. */
+/*
+ * Returns how well the reporting node's packet filter protects the database.
+ * "mark" is the hash, from access_proof_mark(), of the present value of the
+ * resource parameter "regions".
+ */
 enum access_proof access_proof_of_report(
     const struct report *report, uint32_t mark);
 

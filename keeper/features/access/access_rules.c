@@ -56,8 +56,10 @@ append_node(struct address_list *addresses, const struct config_node *node)
 		addresses->at[addresses->n++] = node->addresses[i];
 }
 
-/* Writes the sets own and others: Corosync's addresses of this node, and of the
- * other nodes. */
+/*
+ * Writes the nftables sets "own" and "others": Corosync's addresses of this
+ * node, and of the other nodes.
+ */
 static void
 add_node_sets(FILE *out, const struct config *cluster)
 {
@@ -100,9 +102,9 @@ refuses_nodes(const struct access_database *database)
 }
 
 /*
- * Writes the sets of one database. "regions" has all addresses of that
- * parameter, "remote" those of them that Corosync lacks, and "refused" the
- * nodes of access_nodes_refuse().
+ * Writes the nftables sets of one database. "regions" has all addresses in the
+ * resource parameter of that name, "remote" those of them that Corosync lacks,
+ * and "refused" the nodes for which access_nodes_refuse() is true.
  */
 static void
 add_database_sets(FILE *out, const struct access_facts *facts, unsigned index)
@@ -224,8 +226,10 @@ add_forward(FILE *out, const struct access_database *database, unsigned i)
 		    database->port + 1);
 }
 
-/* Writes a condition that excludes each address of this protocol. field is
- * saddr or daddr. */
+/*
+ * Writes an nftables condition that excludes each given address of this
+ * protocol. "field" is "saddr" or "daddr".
+ */
 static void
 add_exceptions(FILE *out, unsigned protocol, const char *field,
     const struct address *addresses, unsigned n)
@@ -283,7 +287,7 @@ close_both_ports(FILE *out, const struct access_database *database,
 
 /*
  * Writes the input rules of local_access. They reject the other region's
- * packets to addresses that are not in the parameter regions, because that
+ * packets to addresses that are not in the parameter "regions", because that
  * region checks the sending user only for those that are. They also reject new
  * connections from nodes that access_nodes_refuse() names.
  */
@@ -319,8 +323,9 @@ is_closed(const struct access_database *database)
 }
 
 /*
- * Writes a condition that matches all machines except the nodes of both regions
- * and those of replication_access. field is saddr or daddr.
+ * Writes an nftables condition that matches all machines except the nodes of
+ * both regions and the hosts in the parameter "replication_access". "field" is
+ * "saddr" or "daddr".
  */
 static void
 add_strangers(FILE *out, const struct access_database *database, unsigned i,

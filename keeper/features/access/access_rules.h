@@ -9,9 +9,9 @@
  * the connection knows the user, so its packet filter checks the user.
  *
  * The owner chooses the port, but must not get root's power by that. So the
- * rules block outgoing connections only to the nodes of Corosync and of
- * regions, and another user's service at the database's port stays reachable
- * from other machines.
+ * rules block outgoing connections only to the nodes of Corosync and of the
+ * parameter "regions", and another user's service at the database's port stays
+ * reachable from other machines.
  */
 #ifndef KEEPER_FEATURES_ACCESS_ACCESS_RULES_H
 #define KEEPER_FEATURES_ACCESS_ACCESS_RULES_H
@@ -34,7 +34,10 @@ struct access_facts;
 bool access_rules_write(
     const struct access_facts *facts, char ret_text[ACCESS_RULES_TEXT_MAX]);
 
-/* Like access_rules_write(), for the table of access_hold_set(). */
+/*
+ * Like access_rules_write(), for the copy of the rules in a table that `nft
+ * flush ruleset` does not delete (access_hold_set()).
+ */
 bool access_rules_write_held(
     const struct access_facts *facts, char ret_text[ACCESS_RULES_TEXT_MAX]);
 

@@ -80,8 +80,10 @@ close_order_send(struct database *database, const struct close_order *order)
 	return n > 0 && connection_send(database->keeper, buf, n);
 }
 
-/* Sends the node a close_order with this node's parameters. Must not be called
- * with local_access=all. */
+/*
+ * Orders the node to set packet filter rules for this node's values of the
+ * database's parameters. Must not be called with local_access=all.
+ */
 static void
 order_rules(struct database *database, uint32_t node)
 {
@@ -132,10 +134,11 @@ is_sender(const struct database *database, struct moment now)
 }
 
 /*
- * Sends an order to each node without the database. For a node that already has
- * the rules, the order is left out in two cases: if the node runs GaussHA
- * 0.5.0, which might then keep the rules after the resource is deleted; and if
- * any member runs a version before 0.5.0, which logs each order as unreadable.
+ * Orders each node that does not run the database to set the packet filter
+ * rules. For a node that already has the rules, the order is left out in two
+ * cases: if the node runs GaussHA 0.5.0, which might then keep the rules after
+ * the resource is deleted; and if any member runs a version before 0.5.0, which
+ * logs each order as unreadable.
  */
 static void
 send_orders(struct database *database, struct moment now)

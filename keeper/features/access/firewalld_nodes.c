@@ -78,8 +78,8 @@ ipset_command(const struct keeper *keeper, const struct set *set,
 }
 
 /*
- * Adds an address to the set, or removes it; verb is "add" or "remove". Does
- * nothing if the address is listed in entries.
+ * Adds an address to the firewalld set, or removes it; "verb" is "add" or
+ * "remove". Does nothing if the address is listed in the argument "entries".
  */
 static bool
 change_entry(const struct keeper *keeper, const struct set *set,

@@ -35,7 +35,10 @@
 #define REMOVE_MS  15000 /* delay before a failed removal is repeated */
 /* Delay before an address is added again, if adding it had no effect. */
 #define RETRY_MS 60000
-/* A list in survey.peers of this length or more may have been truncated. */
+/*
+ * A list of replconninfo's hosts (survey.peers) of this length or more may have
+ * been truncated.
+ */
 #define PEERS_FULL (SURVEY_PEERS_MAX - PEER_HOST_MAX)
 
 /* This file lists addresses, separated by blanks: this node's first address,
@@ -98,9 +101,10 @@ has_all_addresses(const struct config *cluster)
 }
 
 /*
- * Finds the removed nodes in the stored file. Ignores the file if this node's
- * own address has changed: Corosync was then moved to another network, and the
- * databases may still use the old one.
+ * Finds the nodes that were removed while no keeper ran here, by comparing the
+ * stored addresses with Corosync's. Does nothing if this node's own address has
+ * changed: Corosync was then moved to another network, and the databases may
+ * still use the old one.
  */
 static void
 note_stored(struct keeper *keeper)
@@ -156,7 +160,10 @@ begin_reading(struct keeper *keeper)
 	    &state->reader, read_cluster, keeper, on_cluster_read, keeper);
 }
 
-/* Returns true if the database's files may be changed now. */
+/*
+ * Returns true if the database's replconninfo and pg_hba.conf may be changed
+ * now.
+ */
 static bool
 is_ready(const struct database *database)
 {
@@ -167,7 +174,10 @@ is_ready(const struct database *database)
 	       !activity_is_busy(database);
 }
 
-/* Sends the worker a request of readdress.h. Returns its id, or 0. */
+/*
+ * Asks the database worker to add, change or remove a node's address in the
+ * server's configuration (readdress.h). Returns the request's id, or 0.
+ */
 static uint32_t
 request_readdress(struct database *database, struct entry_change *last,
     const char *from, const char *to, struct moment now)
@@ -305,8 +315,9 @@ remove_former(struct database *database, unsigned db_index, struct moment now)
 	const char *peers = database->observer.survey.peers;
 	bool is_single = peer_host_count(peers) == 1;
 	/*
-	 * If a new node was added in this tick, remove a retained entry right
-	 * away. Otherwise the new node would copy that entry, and keep it
+	 * A removed node's entry stays while it is the only one in
+	 * replconninfo. If a new node was added in this tick, remove such an
+	 * entry right away. Otherwise the new node would copy it, and keep it
 	 * because it never knew the removed node.
 	 */
 	bool is_adding = state->last[db_index].at.ms == now.ms;

@@ -66,13 +66,20 @@ struct entry_change {
 /* The state of peer_entries.c. */
 struct peer_entries {
 	struct background_task reader;
-	struct config *page; /* shared with the reader */
+	/*
+	 * Corosync's configuration as read by the child process "reader", in
+	 * shared memory.
+	 */
+	struct config *page;
 	struct config cluster;
 	struct moment read_at; /* 0: never */
 	/* Hash of Corosync's list of nodes, to detect a change. */
 	uint32_t nodes;
 	struct moment changed_at;
-	/* The member cluster was read after the last change of that hash. */
+	/*
+	 * The struct member "cluster" was read after the last change of
+	 * Corosync's list of nodes.
+	 */
 	bool is_current;
 	struct removed_host removed[REMOVED_HOSTS_MAX];
 	unsigned nremoved;
@@ -102,8 +109,11 @@ bool peer_entries_awaits(
  * configuration.
  */
 
-/* Sends the old address, request->node, and the new one, request->address, to
- * all keepers. Returns false with the reason if it fails. */
+/*
+ * Asks all keepers to replace a node's address in the database's configuration.
+ * request->node is the old address, and request->address the new one. Returns
+ * false with the reason if it fails.
+ */
 bool peer_readdress_request(
     struct database *database, const struct request *request, struct why *why);
 

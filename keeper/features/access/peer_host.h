@@ -20,9 +20,9 @@ bool peer_host_is_listed(const char *list, const char *host);
 /*
  * Finds the address by which this node's database reaches the other node. It is
  * the other node's address on the Corosync link on which this node has
- * own_host, the localhost of its replconninfo. Returns false if there is none,
- * or if peers, the hosts of replconninfo, already has an address or the name of
- * that node.
+ * own_host, the "localhost" value of its replconninfo. Returns false if there
+ * is none, or if "peers", the list of replconninfo's hosts, already has an
+ * address or the name of that node.
  */
 bool peer_host_find(const struct config *cluster, uint32_t node,
     const char *own_host, const char *peers, char ret_host[PEER_HOST_MAX]);

@@ -188,8 +188,9 @@ settings_exchange_is_asked(
 }
 
 /*
- * Check the offset, because every node also receives the pieces that other
- * nodes have requested.
+ * Returns false if the answer has another piece of the primary's settings than
+ * the one at this offset. That happens because every node also receives the
+ * pieces that other nodes have requested.
  */
 static bool
 is_for_offset(const struct primary_settings *answer, uint32_t offset)

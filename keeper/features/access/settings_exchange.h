@@ -47,7 +47,8 @@ struct settings_exchange {
 	struct settings_requester requesters[PARTITION_NODES_MAX];
 	bool is_logged; /* the answer to these requesters was logged */
 	struct background_task reader;
-	struct primary_settings *page; /* shared with the reader */
+	/* The settings as read by the child process, in shared memory. */
+	struct primary_settings *page;
 	/* The offset in the settings that the child process is reading. */
 	uint32_t offset;
 	/* The requester's GaussHA can receive the settings in several

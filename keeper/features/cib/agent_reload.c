@@ -11,8 +11,10 @@
 #include "lib/run.h"
 #include "lib/why.h"
 
-/* If no monitor has started this long after a reload-agent, the keeper stops
- * waiting for one. */
+/*
+ * If no monitor has started this long after a reload-agent action, the keeper
+ * stops waiting for one.
+ */
 #define LIMIT_MS 10000
 /* Time between a monitor's registration and the arrival of its result in the
  * CIB. */

@@ -9,8 +9,10 @@
 #include "keeper/services/database/database_list.h"
 #include "lib/log.h"
 
-/* If the record differs from Pacemaker's mode for longer, the administrator is
- * informed. */
+/*
+ * If the keepers' pause of promotions does not match Pacemaker's maintenance
+ * mode for longer than this, the administrator is informed.
+ */
 #define FOLLOWS_MS 1000
 
 bool
@@ -86,11 +88,11 @@ name_of_primary(const struct database *database)
 }
 
 /*
- * Returns whether Pacemaker is in maintenance mode. Any snapshot may begin a
- * pause, so that a series of changes does not delay it. MAINTENANCE_OFF, which
- * ends a pause, needs a current snapshot that is newer than the pause, because
- * another keeper may have begun the pause from a newer snapshot than this
- * one's.
+ * Returns whether Pacemaker is in maintenance mode, by the keeper's last read
+ * of Pacemaker's status. MAINTENANCE_OFF ends the pause of promotions, so it
+ * needs a read that is current and newer than the pause: another keeper may
+ * have begun the pause from a later read. Any read may begin a pause, so that a
+ * series of changes does not delay it.
  */
 static enum maintenance
 find_mode(unsigned i, const struct database *database)
@@ -107,8 +109,11 @@ find_mode(unsigned i, const struct database *database)
 	return mode;
 }
 
-/* Requests regular reads of Pacemaker's status during a pause for maintenance,
- * and while the last status lacks a database that is registered here. */
+/*
+ * Requests regular reads of Pacemaker's status while promotions are paused for
+ * maintenance, and while the last status lacks a database that is registered
+ * here.
+ */
 static void
 want_mode(unsigned i, const struct database *database, struct moment now)
 {

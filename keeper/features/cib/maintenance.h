@@ -39,9 +39,12 @@ struct why;
  * until Pacemaker on that node has joined the DC. Otherwise the DC would
  * promote another node. */
 #define MAINTENANCE_JOIN_MS 30000
-/* When Pacemaker's mode changes, the group's first member updates the record at
- * once. Each further member waits this much longer than the one before it, and
- * steps in if, for example, Pacemaker is stopped there. */
+/*
+ * When Pacemaker enters or leaves maintenance mode, the keeper with the lowest
+ * node id pauses or resumes promotions at once. Each further keeper waits this
+ * much longer than the one before it, and steps in if, for example, Pacemaker
+ * is stopped on the earlier nodes.
+ */
 #define MAINTENANCE_TURN_MS 2000
 
 enum maintenance_primary {
@@ -59,8 +62,13 @@ enum maintenance_primary {
 
 struct maintenance_facts {
 	enum maintenance seen; /* Pacemaker's present mode */
-	bool is_active;  /* the view is active, so the record can be changed */
-	bool is_ordered; /* the record has a pause for maintenance */
+	/*
+	 * A majority of the keepers is in contact, so the record can be
+	 * changed.
+	 */
+	bool is_active;
+	/* The record says that promotions are paused for maintenance. */
+	bool is_ordered;
 	enum pause_next next;
 	enum maintenance_primary primary;
 	const char *node; /* the recorded primary's name */
@@ -72,12 +80,16 @@ struct maintenance_facts {
 
 enum maintenance_verdict {
 	MAINTENANCE_NOTHING,
-	MAINTENANCE_ORDERS,    /* start the pause with pause_order() */
-	MAINTENANCE_WITHDRAWS, /* end that pause */
-	MAINTENANCE_ADVANCES,  /* continue with pause_advance() */
+	MAINTENANCE_ORDERS,    /* pause promotions, with pause_order() */
+	MAINTENANCE_WITHDRAWS, /* end the pause for maintenance */
+	/* Move a pause to its next state, with pause_advance(). */
+	MAINTENANCE_ADVANCES,
 };
 
-/* True if the record does not match Pacemaker's mode. */
+/*
+ * True if promotions must be paused or resumed to match Pacemaker's maintenance
+ * mode.
+ */
 bool decide_maintenance_differs(const struct maintenance_facts *facts);
 
 enum maintenance_verdict decide_maintenance(
@@ -92,12 +104,17 @@ void decide_maintenance_why(
 struct maintenance_watch {
 	/* When the record last had no pause for maintenance. */
 	struct moment unpaused_at[DATABASES_MAX];
-	/* When Pacemaker and the record last agreed. */
+	/*
+	 * When the pause of promotions in the record last matched Pacemaker's
+	 * maintenance mode.
+	 */
 	struct moment agreed[DATABASES_MAX];
 	/* The last sign of the recorded primary's node. */
 	struct moment alive_at[DATABASES_MAX];
-	/* When the recorded primary's node was last outside of an active
-	 * view. */
+	/*
+	 * When the recorded primary's node was last not among a majority of
+	 * keepers in contact (an active view).
+	 */
 	struct moment outside_at[DATABASES_MAX];
 };
 

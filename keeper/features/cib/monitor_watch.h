@@ -41,8 +41,10 @@ struct why;
 struct lost_monitor_facts {
 	/* Time since the last monitor, or since the first one was expected. */
 	int64_t since_ms;
-	/* Time since a snapshot first showed that Pacemaker manages the
-	 * database although no monitor runs; 0: not yet. */
+	/*
+	 * Time since the keeper first read in Pacemaker's status that the
+	 * database is managed although no monitor runs; 0: not yet.
+	 */
 	int64_t managed_ms;
 	unsigned interval_s;         /* of the last monitor; 0: unknown */
 	bool is_standby, is_primary; /* the role of the database on this node */
@@ -53,8 +55,13 @@ struct lost_monitor_facts {
 
 enum lost_monitor {
 	LOST_MONITOR_NOT,
-	LOST_MONITOR_SUSPECTED, /* nothing is done yet */
-	LOST_MONITOR_REPORTED,  /* to the administrator */
+	/* The monitor is overdue, but nothing is done yet. */
+	LOST_MONITOR_SUSPECTED,
+	/*
+	 * The monitor is lost, and the keeper only reports that to the
+	 * administrator.
+	 */
+	LOST_MONITOR_REPORTED,
 	LOST_MONITOR_REFRESHED,
 };
 
@@ -64,12 +71,15 @@ struct monitor_watch {
 	unsigned interval_s; /* of the last monitor; 0: unknown */
 	/* The last monitor, or the time from which one is expected. */
 	struct moment since;
-	/* When a snapshot first showed that Pacemaker manages the database
-	 * although its monitor is overdue; 0: not yet. */
+	/*
+	 * When the keeper first read in Pacemaker's status that the database is
+	 * managed although its monitor is overdue; 0: not yet.
+	 */
 	struct moment managed_since;
-	struct moment ticked_at;  /* when monitor_watch_tick() last ran */
-	struct moment queried_at; /* when a snapshot was requested */
-	bool is_querying;         /* that snapshot has not arrived yet */
+	struct moment ticked_at; /* when monitor_watch_tick() last ran */
+	/* When a read of Pacemaker's status was requested. */
+	struct moment queried_at;
+	bool is_querying; /* the result of that read has not arrived yet */
 	/* The keeper has refreshed the resource since the last monitor. */
 	bool was_refreshed;
 	bool is_lost; /* Pacemaker should run the monitor but does not */

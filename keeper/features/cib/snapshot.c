@@ -119,7 +119,10 @@ read_parts(const void *subject)
 	return true;
 }
 
-/* Returns true if the child has read the part. */
+/*
+ * Returns true if the child process has read this part, Pacemaker's status or
+ * the CIB, with success.
+ */
 static bool
 end_read(struct snapshot_reader *reader, enum snapshot_part part)
 {
@@ -170,9 +173,9 @@ is_due(const struct keeper *keeper, enum snapshot_part part, struct moment now)
 }
 
 /*
- * Requests regular reads of both parts. They are frequent until this node's
- * Pacemaker has joined the others, because joining need not change cib.xml, so
- * cib_watch may not report it.
+ * Requests regular reads of Pacemaker's status and of the CIB. They are
+ * frequent until this node's Pacemaker has joined the others, because joining
+ * need not change cib.xml, so cib_watch may not report it.
  */
 static void
 follow_changes(struct keeper *keeper, struct moment now)

@@ -21,8 +21,10 @@
 
 struct keeper;
 
-/* The parts of a snapshot. Reading one means running crm_mon or cibadmin, so
- * each is read only when it is due. */
+/*
+ * The parts of a snapshot, the keeper's copy of Pacemaker's state. Reading one
+ * means running crm_mon or cibadmin, so each is read only when it is due.
+ */
 enum snapshot_part { SNAPSHOT_STATUS, SNAPSHOT_CIB, SNAPSHOT_PARTS };
 
 struct snapshot {
@@ -31,7 +33,7 @@ struct snapshot {
 	struct snapshot_cib cib;
 };
 
-/* One read of a part. */
+/* One read of Pacemaker's status or of the CIB. */
 struct snapshot_read {
 	struct moment begun_at; /* 0: the part was not read yet */
 	unsigned changes;       /* cib_watch_count() at that time */
@@ -54,8 +56,9 @@ struct snapshot_reader {
 };
 
 /*
- * Requests a read of the part, unless its snapshot is current and was begun at
- * `since` or later. From then on the part is also read after each change of the
+ * Requests a read of Pacemaker's status or of the CIB, unless the last read of
+ * that part succeeded, began at `since` or later, and the configuration has not
+ * changed since. From then on the part is also read after each change of the
  * configuration, and again after a failed read.
  */
 void snapshot_want(

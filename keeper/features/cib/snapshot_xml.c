@@ -108,9 +108,11 @@ parse_parameters(struct xpath_document *document,
 	*ret_access = found;
 }
 
-/* Reads the parameters of the packet filter. Leaves the answer unknown if their
- * values are defined elsewhere, or if they may differ between nodes and one of
- * them restricts access. */
+/*
+ * Reads the parameters of the packet filter. Leaves the member "answer" at
+ * unknown if their values are defined elsewhere, or if they may differ between
+ * nodes and one of them restricts access.
+ */
 static void
 parse_access(struct xpath_document *document,
     const struct xpath_element *primitive, struct snapshot_access *ret_access)

@@ -61,9 +61,15 @@ struct snapshot_cib {
 	bool lacks_databases; /* the CIB has more databases than fit here */
 	unsigned ndatabases;
 	struct snapshot_database databases[SNAPSHOT_DATABASES_MAX];
-	/* The nodes that match SNAPSHOT_PROBE_RECORDS. */
+	/*
+	 * The nodes whose status has a "last failure" entry that a probe has
+	 * left (SNAPSHOT_PROBE_RECORDS).
+	 */
 	struct nodes probe_records;
-	/* The ids of the nodes that match SNAPSHOT_FALSELY_PENDING. */
+	/*
+	 * The ids of the nodes that are "pending" although they have joined the
+	 * DC (SNAPSHOT_FALSELY_PENDING).
+	 */
 	struct nodes falsely_pending;
 	/* The cluster properties "gaussha-*": name and value in turn, each with
 	 * a NUL. An empty name ends the list. */
@@ -89,8 +95,10 @@ struct snapshot_cib {
 	"(@crmd='online' or @crmd>0) and "                                     \
 	"not(transient_attributes/*/nvpair[@name='shutdown' and @value!='0'])]"
 
-/* Parses document, the output of cibadmin --query, and closes it. Returns false
- * if it is not a complete CIB. */
+/*
+ * Parses the output of cibadmin --query, and closes the document. Returns false
+ * if it is not a complete CIB.
+ */
 bool snapshot_parse_cib(
     struct xpath_document *document, struct snapshot_cib *ret_cib);
 
@@ -141,13 +149,17 @@ struct snapshot_status {
 	struct nodes in_maintenance;
 };
 
-/* Parses document, the output of crm_mon, and closes it. Returns false if the
- * output is incomplete. */
+/*
+ * Parses the output of crm_mon, and closes the document. Returns false if the
+ * output is incomplete.
+ */
 bool snapshot_parse_status(
     struct xpath_document *document, struct snapshot_status *ret_status);
 
-/* In these two lookups status may be NULL, which means that nothing is known.
- * primary is the name of the primary's node, or "". */
+/*
+ * In these two lookups "status" may be NULL, which means that nothing is known.
+ * "primary" is the name of the primary's node, or "".
+ */
 enum maintenance snapshot_maintenance(const struct snapshot_status *status,
     const char *database, const char *primary);
 

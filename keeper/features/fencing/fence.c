@@ -124,12 +124,18 @@ node_health_pacemaker_runs(const struct keeper *keeper)
 	return keeper->io->proc_find_daemon(PACEMAKERD, NULL, NULL) != 0;
 }
 
-/* A request that comes this long after the last one starts a new fencing. */
+/*
+ * A request to fence a node starts a new fencing if it comes this long after
+ * the last request for that node.
+ */
 #define FORGET_MS 5000
 /* If a new fencing begins within this time after a refusal, the target may not
  * refuse again (is_insistent). */
 #define INSIST_MS 60000
-#define ORDER_MS  500 /* interval of repeated orders and replies */
+/*
+ * Interval at which the order to fence, and the target's reply, are repeated.
+ */
+#define ORDER_MS  500
 #define ANSWER_MS 300 /* time to send the reply before the node reboots */
 
 void
@@ -388,9 +394,10 @@ views_are_active(struct keeper *keeper)
 }
 
 /*
- * Returns true if this keeper still receives its own messages. A node that is
- * cut off keeps its view until it forms a new ring, while the others may
- * already renew the target's lease. Keepers without a database send nothing.
+ * Returns true if this keeper still receives its own messages, or has no
+ * database and so sends none. That shows that its list of members is current: a
+ * node that is cut off keeps the old list until Corosync forms a new ring,
+ * while the others may already renew the lease of the node to be fenced.
  */
 static bool
 is_group_current(struct keeper *keeper, struct moment now)
@@ -506,7 +513,7 @@ answer_verdict(struct fence_round *round, enum fence_verdict verdict,
 	}
 }
 
-/* Logs the proof and adds it to the history. */
+/* Logs how the fencing was proven, and adds the fencing to the history. */
 static void
 record_proof(struct keeper *keeper, struct fence_round *round,
     const char *target, const struct why *proof)
@@ -521,8 +528,8 @@ record_proof(struct keeper *keeper, struct fence_round *round,
 }
 
 /*
- * Returns the time of the node's last fencing that the agent or the keeper
- * knows of.
+ * Returns when the node was last fenced, in seconds since 1970: the later of
+ * the times in the agent's request and in Pacemaker's history.
  */
 static int64_t
 fenced_at_s(const struct keeper *keeper, const struct request *request,

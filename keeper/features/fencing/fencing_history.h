@@ -38,7 +38,10 @@ struct fencing_history {
 /* Reads the file, and logs if it is damaged. */
 void fencing_history_init(struct keeper *keeper);
 
-/* Adds a fencing and sends it to the other nodes. proof is a sentence. */
+/*
+ * Adds a fencing to the list and sends it to the other nodes. "proof" is a
+ * sentence on how the fencing was proven.
+ */
 void fencing_history_add(struct keeper *keeper, const char *target,
     const char *by, const char *device, const char *proof);
 

@@ -14,7 +14,10 @@
 #include "keeper/services/sql/db_worker_request.h"
 #include "lib/log.h"
 
-/* Returns true if the standby's WAL has grown. */
+/*
+ * Notes whether a standby's stream has broken since its WAL last grew. Returns
+ * true if its WAL has grown since the last call.
+ */
 static bool
 follow_stream(struct handover_stream *stream, const struct candidate *candidate,
     const struct handover_standby *standby)
@@ -38,9 +41,10 @@ is_usable(const struct handover_standby *standby)
 }
 
 /*
- * Returns true if standby i would get a grant after the handover. The demoted
- * primary stays online, with WAL that the standbys lack. So if a rule of an
- * earlier primary still names the demoted one, no other node gets a grant.
+ * Returns true if the keepers would allow the promotion of standby i after this
+ * primary has given up its role. The demoted primary stays online, with WAL
+ * that the standbys lack. So no other node may be promoted if the record still
+ * lists the demoted one as a synchronous standby of an earlier primary.
  */
 static bool
 would_get_grant(const struct handover_facts *facts, unsigned i)
@@ -287,8 +291,11 @@ commit_watch_report(
 	service->nstreaming = wait->nstreaming;
 }
 
-/* Returns true if this standby's confirmations count for the group. A group
- * without members stands for "*" in synchronous_standby_names. */
+/*
+ * Returns true if this standby's confirmations count for the given group of
+ * synchronous standbys. A group without members stands for "*" in
+ * synchronous_standby_names.
+ */
 static bool
 counts_for(const struct sender *sender, const struct sync_group *group)
 {
@@ -371,8 +378,8 @@ decide_commit_wait(struct commit_wait *wait,
 }
 
 /*
- * If the end of the WAL (the mark) has not moved, the server is idle, and the
- * measurement does not count as a fast commit.
+ * If the end of the WAL has not moved between two measurements, the server is
+ * idle, and the measurement does not count as a fast commit.
  */
 void
 decide_commit_pace(struct commit_pace *pace, const struct commit_wait *before,

@@ -19,7 +19,7 @@ struct db_worker_observation;
  * since when. It remembers the end of the WAL, and measures how long the
  * standbys take to confirm it, so it needs no test commit. It uses the server's
  * own settings, not the record, so it also works in lite mode and during a
- * change of the rule.
+ * change of the synchronous standbys.
  */
 
 /* Commits are reported as waiting only after this time, because standbys need a
@@ -34,11 +34,14 @@ struct db_worker_observation;
 struct commit_wait {
 	struct lsn mark; /* the end of the WAL at `since` */
 	struct moment since;
-	bool is_confirmed; /* enough standbys have confirmed the mark */
+	/* Enough standbys have confirmed the WAL up to "mark". */
+	bool is_confirmed;
 	enum wait_cause cause;
 	int64_t waited_ms;
-	/* The part of waited_ms during which too few standbys had flushed the
-	 * mark. */
+	/*
+	 * The part of waited_ms during which too few standbys had flushed the
+	 * WAL up to "mark".
+	 */
 	int64_t unflushed_ms;
 	/* In the group of synchronous standbys that commits wait for: how many
 	 * must confirm a commit, and how many stream. */
@@ -159,7 +162,11 @@ struct commit_watch {
 	struct commit_wait wait;
 	struct commit_pace pace;
 	struct handover handover;
-	bool is_overdue; /* the result of decide_handover() */
+	/*
+	 * decide_handover() has found that this primary should give up its
+	 * role.
+	 */
+	bool is_overdue;
 	/*
 	 * stop_watch.c has lowered the node's score to SCORE_SICK for a
 	 * handover. This flag stays set after the demotion, until the node

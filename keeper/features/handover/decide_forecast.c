@@ -50,8 +50,10 @@ judge_node(const struct forecast_facts *facts, uint32_t node)
 	return decide_promotion(&world);
 }
 
-/* If the node's agent is waiting for a grant and there is no primary, returns
- * the keeper's reason for the delay. Otherwise returns NULL. */
+/*
+ * If the node's agent is waiting for permission to promote and there is no
+ * primary, returns the keeper's reason for the delay. Otherwise returns NULL.
+ */
 static const char *
 answer_to(const struct forecast_facts *facts, uint32_t node)
 {
@@ -64,7 +66,8 @@ answer_to(const struct forecast_facts *facts, uint32_t node)
 }
 
 /*
- * Changes the verdict if a node is waiting for its grant. Pacemaker may have
+ * Changes the verdict to FORECAST_HELD_UP if any node's agent is waiting for
+ * permission to promote. All nodes are checked, because Pacemaker may have
  * chosen another node than the best one.
  */
 static void
@@ -116,8 +119,11 @@ is_device_enough(const struct forecast_facts *facts)
 	return facts->votes + facts->device_votes >= facts->quorum;
 }
 
-/* Decides whether enough votes are left after the loss of the primary's node.
- * Without a primary no node has to fail first, so the present view decides. */
+/*
+ * Decides whether enough votes are left after the loss of the primary's node.
+ * Without a primary no node has to fail first, so the keepers that are in
+ * contact now decide.
+ */
 static enum forecast
 judge_votes(const struct forecast_facts *facts, unsigned best)
 {
@@ -299,8 +305,11 @@ explain_answer(const char *answer, const char *node, struct why *why)
 		    answer);
 }
 
-/* While Pacemaker is in maintenance mode, the primary keeps running when the
- * cluster is stopped on its node. Other nodes then do not see it. */
+/*
+ * Returns true if the recorded primary may be running although no keeper
+ * reports it. In maintenance mode, the primary keeps running when the cluster
+ * services are stopped on its node.
+ */
 static bool
 may_serve_unseen(const struct forecast_facts *facts)
 {

@@ -60,13 +60,15 @@ struct forecast_facts {
 
 enum forecast {
 	FORECAST_TAKES_OVER,
-	FORECAST_WITH_DEVICE, /* needs the quorum device's vote */
+	/* A standby takes over only with the quorum device's vote. */
+	FORECAST_WITH_DEVICE,
 	/* A standby takes over only if the database alone fails. If the
 	 * primary's node fails, too few votes are left. */
 	FORECAST_DATABASE_ONLY,
 	FORECAST_CANNOT_SERVE, /* promoted, but clients would get errors */
 	FORECAST_NOBODY,
-	FORECAST_HELD_UP, /* the node is still waiting for its grant */
+	/* The node's agent still waits for permission to promote. */
+	FORECAST_HELD_UP,
 	FORECAST_NO_VIEW,
 };
 

@@ -4,8 +4,10 @@
 #include <stddef.h>
 
 #define NEXT_TEST_MS 1000
-/* A trouble that lasts this long is shown in the status, even if the tolerance
- * has not passed yet. */
+/*
+ * A primary's trouble, such as a hang or a stalled disk, is shown in the status
+ * once it has lasted this long, even if the cluster tolerates longer stalls.
+ */
 #define NOTICED_MS 15000
 
 bool
@@ -26,9 +28,10 @@ decide_stop_kills(enum trouble_kind kind)
 
 /*
  * A node that gave up the primary role because logins hung does not get it back
- * for that trouble: no test shows that its logins will not hang again under a
- * primary's load, and the present primary still serves its old sessions. Other
- * troubles may hit two nodes in turn by chance, so the role may return once.
+ * when the next primary's logins hang too: no test shows that its logins will
+ * not hang again under a primary's load, and the present primary still serves
+ * its old sessions. Other troubles may hit two nodes in turn by chance, so the
+ * role may return once.
  */
 bool
 decide_stop_is_spent(enum trouble_kind kind, unsigned nhandovers)
@@ -55,10 +58,11 @@ is_recovering(const struct stop_facts *facts)
 }
 
 /*
- * Returns true if a recent test, made after the primary's trouble began, shows
- * that the successor is free of it. A test with a long interval stays valid
- * until shortly before the next one is due. Any test stays valid once the
- * handover has begun, because Pacemaker may be slow.
+ * Returns true if the successor has recently passed a test for the primary's
+ * trouble, such as a write to its disk or a login, after that trouble began. A
+ * test with a long interval stays valid until shortly before the next one is
+ * due. Any test stays valid once the handover has begun, because Pacemaker may
+ * be slow.
  */
 static bool
 has_proof(const struct stop_facts *facts, struct moment now)

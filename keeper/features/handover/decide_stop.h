@@ -18,8 +18,9 @@
 #include "lib/moment.h"
 
 /*
- * The kinds of a primary's trouble. A kind is listed before those that it can
- * cause. The values are sent to other nodes, so they must not change.
+ * The kinds of trouble for which a running primary may be stopped. A kind is
+ * listed before those that it can cause. The values are sent to other nodes, so
+ * they must not change.
  */
 enum trouble_kind {
 	TROUBLE_NONE,
@@ -28,7 +29,10 @@ enum trouble_kind {
 	TROUBLE_HOST,    /* a disk is full, or a disk or the memory fails */
 	TROUBLE_LOGINS,  /* old sessions work, but new ones get no reply */
 	TROUBLE_COMMITS, /* its WAL does not reach the standbys */
-	/* A defect for which decide_defect_hands_over() is true. */
+	/*
+	 * The node has a defect (a reason why it cannot serve clients well) for
+	 * which decide_defect_hands_over() is true.
+	 */
 	TROUBLE_DEFECT,
 	TROUBLE_GATEWAY, /* it reaches fewer gateways than a standby */
 	TROUBLE_SWITCHOVER,
@@ -65,7 +69,11 @@ struct stop_facts {
 	struct trouble trouble;
 	struct stop_successor successor;
 	unsigned tolerance_s;
-	struct moment due_at; /* since when decide_stop_is_due() holds */
+	/*
+	 * Since when the trouble has lasted long enough for a stop
+	 * (decide_stop_is_due()).
+	 */
+	struct moment due_at;
 	/* The standbys get new WAL although the primary does not answer. */
 	bool still_commits;
 	bool is_paused;
@@ -107,8 +115,11 @@ enum stop_verdict {
 enum stop_verdict decide_stop(
     const struct stop_facts *facts, struct moment now);
 
-/* Returns true if the trouble has lasted longer than both the limit for its
- * kind and the tolerance. */
+/*
+ * Returns true if the primary's trouble has lasted longer than both the limit
+ * for its kind and tolerance_s, the length of a stall that the cluster
+ * tolerates.
+ */
 bool decide_stop_is_due(const struct trouble *trouble, unsigned tolerance_s);
 
 /* Returns true if, with this kind of trouble, a shutdown would hang too, so

@@ -11,8 +11,11 @@
 #include "keeper/services/database/database_list.h"
 #include "lib/log.h"
 
-/* This node counts as the older of two primaries only after this delay, because
- * it may get a new grant if the other node's promotion fails. */
+/*
+ * This node counts as the older of two primaries only after this delay, because
+ * it may be allowed to be the primary again if the other node's promotion
+ * fails.
+ */
 #define DWELL_MS 1000
 /* Time for an immediate shutdown. After that the server gets SIGKILL. */
 #define QUIT_MS 5000

@@ -13,10 +13,10 @@
 #include "lib/why.h"
 
 /*
- * Writes stay stopped only for a reason that expires by itself: a request that
- * the command repeats, or the switchover that follows the drain. The switchover
- * must count too, because otherwise new transactions would begin just before
- * the primary stops.
+ * A drain stops new writes before a switchover. Writes stay stopped only for a
+ * reason that expires by itself: a request that the gaussha command repeats, or
+ * the switchover itself. The switchover must count too, because otherwise new
+ * transactions would begin just before the primary stops.
  */
 enum drain_verdict
 decide_drain(const struct drain_facts *facts)
@@ -60,8 +60,9 @@ is_wanted(const struct peers *peers, uint64_t term, struct moment now)
 }
 
 /*
- * Once in each term, a primary assumes that postgresql.conf has a leftover mark
- * of a drain, and removes it. It does not wait for a survey to show the mark,
+ * Once in each term, a primary assumes that an earlier drain (a stop of writes
+ * before a switchover) has left its entry in postgresql.conf, and removes it.
+ * It does not wait for the periodic survey of the settings to show that entry,
  * because a busy keeper makes no surveys.
  */
 static void
@@ -153,8 +154,11 @@ drain_run_on_answer(struct database *database,
 		run->since = run->term != 0 ? answer->since : 0;
 		run->ntransactions = (uint32_t)answer->ntransactions;
 	} else {
-		/* The drain has ended, but the last survey may still show the
-		 * server as read-only. Correct it, and request a new one. */
+		/*
+		 * Writes are allowed again, but the last survey of the server's
+		 * settings may still show it as read-only. Correct that result,
+		 * and request a new survey.
+		 */
 		if (observer->survey.has_write_stop) {
 			observer->survey.has_write_stop = false;
 			observer->survey.is_read_only = false;

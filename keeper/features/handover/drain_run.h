@@ -28,7 +28,11 @@ struct drain_facts {
 	bool is_primary; /* the record names this node, and it was last seen as
 			    a primary */
 	uint64_t term;   /* of the record */
-	bool is_wanted;  /* some node requests a drain in this term */
+	/*
+	 * Some node requests a drain, that is, a stop of new writes, in this
+	 * term.
+	 */
+	bool is_wanted;
 	/* The term in which the present drain began; 0: no drain. */
 	uint64_t drained_term;
 	bool is_switching; /* a switchover is under way */
@@ -54,9 +58,12 @@ struct drain_run {
 	uint64_t term;
 	int64_t since; /* server's clock when writes stopped; 0: not yet */
 	uint32_t ntransactions;
-	/* The last drain may have left its mark in postgresql.conf. */
+	/*
+	 * The last drain may have left its entry, which stops writes, in
+	 * postgresql.conf.
+	 */
 	bool must_end;
-	/* The term in which this keeper last removed any such mark. */
+	/* The term in which this keeper last removed such an entry. */
 	uint64_t checked_term;
 	/* The earliest time for the next request to the database worker. */
 	struct moment next_at;

@@ -91,8 +91,11 @@ may_help_promotion(const struct database *database, const struct report *report,
 	struct promotion_facts world;
 	enum promotion_veto veto;
 
-	/* A standby that has just booted reports no database until Pacemaker
-	 * starts it. It may still help if the last rule names it. */
+	/*
+	 * A standby that has just booted reports no database until Pacemaker
+	 * starts it. It may still help if the record's last rule lists it as a
+	 * synchronous standby.
+	 */
 	if (!report->has_database)
 		return rule != NULL && rule_names(rule, report->node);
 	if (report_must_be_built(report))
@@ -102,8 +105,9 @@ may_help_promotion(const struct database *database, const struct report *report,
 	promotion_facts_simulate(database, report->node, now, &world);
 	veto = decide_promotion(&world).veto;
 	/*
-	 * A veto that applies to all nodes, such as a pause, is no reason to
-	 * wait for the absent node, which it would block too.
+	 * Also count a node that is blocked only by something that blocks all
+	 * nodes, such as a pause of promotions. Waiting for the absent node
+	 * would not help then.
 	 */
 	return veto == PROMOTION_SAFE || decide_promotion_halt(veto)[0] != '\0';
 }

@@ -8,13 +8,16 @@
 #include "keeper/database.h"
 
 #define GRANT_MS 10000
-/* Delay before a refused grant is requested again. It is short, because commits
- * wait for the grant. */
+/*
+ * Delay before a running primary asks again for its grant, the keepers'
+ * permission to be primary, after a refusal. It is short, because commits wait
+ * for the grant.
+ */
 #define AGAIN_MS 500
 /*
  * A primary that the record does not name counts as promoted by hand only after
  * this time. Meanwhile the history may arrive from the other nodes and show
- * that it had a grant.
+ * that the keepers had allowed its promotion.
  */
 #define USURPS_MS 5000
 
@@ -53,9 +56,9 @@ learn_term(struct database *database)
 }
 
 /*
- * Returns true if the primary's term is known, or does not matter. The grant
- * must wait for that, because with a term of 0 the primary would seem to be
- * behind its standbys.
+ * Returns true if the primary's term is known, or does not matter. The request
+ * to record this server as the primary must wait for that, because with a term
+ * of 0 it would seem to be behind its standbys.
  */
 static bool
 knows_its_term(const struct database *database)
@@ -75,9 +78,10 @@ is_unrecorded(const struct database *database)
 }
 
 /*
- * Returns true if the history has this primary's grant, but the record is
+ * Returns true if the history has this primary's promotion, but the record is
  * older. That happens when a node returns with an old record, and the majority
- * that made the grant included a node that was set back to a snapshot.
+ * that allowed the promotion included a node whose disk was since restored to
+ * an earlier state.
  */
 static bool
 is_forgotten(const struct database *database)

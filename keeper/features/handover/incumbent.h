@@ -2,7 +2,7 @@
 /*
  * incumbent.h - gives the first grant to a primary that ran before GaussHA
  * managed it, and a new grant to a primary that is missing from the record
- * after a node was set back to a snapshot.
+ * after a node's disk was restored to an earlier state.
  *
  * Pacemaker does not promote a running primary, so the keeper requests the
  * grant itself. decide_promotion() judges it like any other: all databases must

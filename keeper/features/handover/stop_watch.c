@@ -46,9 +46,11 @@ is_primary(const struct database *database)
 		       : database->stop_watch.monitor.is_primary != 0);
 }
 
-/* Returns true if new logins hang. That is ignored while commits wait for
+/*
+ * Returns true if new logins hang. Returns false while commits wait for
  * standbys: a login that prunes a catalog page then waits like a commit, which
- * is no fault of the server. */
+ * is no fault of the server.
+ */
 static bool
 do_logins_hang(const struct database *database)
 {
@@ -100,9 +102,9 @@ note_trouble(struct trouble *trouble, enum trouble_kind kind, bool is_there,
 #define NOTE(kind, ...) note_trouble(&watch->troubles[kind], kind, __VA_ARGS__)
 
 /*
- * Notes the troubles of the server and its host. Silence during or shortly
- * after a disk stall is an effect of the stall, and does not make a hang
- * overdue.
+ * Updates the troubles (reasons to stop a primary) of the server and its host.
+ * If the server does not answer during or shortly after a disk stall, that is
+ * an effect of the stall, and is not yet a reason to stop it for a hang.
  */
 static void
 observe_server(struct database *database, struct moment now)
@@ -120,9 +122,9 @@ observe_server(struct database *database, struct moment now)
 	NOTE(TROUBLE_HANG, does_server_hang(database, now), is_silent, now);
 	NOTE(TROUBLE_HOST, is_sick && !stalls, true, database->attended_at);
 	/*
-	 * Once overdue, this trouble stays overdue, because the agent's
-	 * monitors stop trying to log in after the verdict that the primary
-	 * keeps running.
+	 * Once logins have hung for too long, is_overdue stays set while they
+	 * hang. The agent's monitors cannot confirm it again, because they stop
+	 * trying to log in after the verdict that the primary keeps running.
 	 */
 	NOTE(TROUBLE_LOGINS, do_logins_hang(database),
 	    is_silent || watch->troubles[TROUBLE_LOGINS].is_overdue, now);
@@ -147,7 +149,10 @@ observe_service(struct database *database, struct moment now)
 	    gateway_reach_is_overdue(database, now), now);
 }
 
-/* Returns the first trouble that is due, or else the first one. */
+/*
+ * Returns the first of this node's troubles that has lasted long enough to stop
+ * a primary. If none has, returns the first that is present, or TROUBLE_NONE.
+ */
 static enum trouble_kind
 choose_trouble(const struct stop_watch *watch, unsigned tolerance_s)
 {
@@ -254,7 +259,11 @@ has_trouble(const struct database *database, enum trouble_kind kind,
 	enum defect_kind own = database->own_defect.defect.kind;
 	enum defect_kind defect = report->defect.kind;
 
-	/* An administrator may move the role between two sick hosts. */
+	/*
+	 * A fault of the target's host (TROUBLE_HOST) does not forbid a
+	 * switchover, so that an administrator can move the primary role
+	 * between two faulty hosts.
+	 */
 	if (kind == TROUBLE_SWITCHOVER)
 		return report->trouble.kind != TROUBLE_NONE &&
 		       report->trouble.kind != TROUBLE_HOST;
@@ -281,9 +290,10 @@ before_report(const struct peer *peer, uint32_t age_ms)
 }
 
 /*
- * Finds when the successor last passed a test for this trouble. A node that
- * runs GaussHA 0.7.0 makes no tests. Its ordinary report counts instead, once
- * enough time has passed for the same trouble to appear in it.
+ * Finds when the successor last passed a test, such as a disk write or a login,
+ * that shows it to be free of the primary's trouble. A node that runs GaussHA
+ * 0.7.0 makes no tests. Its ordinary report counts instead, once enough time
+ * has passed for the same trouble to appear in it.
  */
 static void
 find_proof(const struct peer *peer, const struct trouble *trouble,
@@ -468,8 +478,9 @@ is_unfit(const struct database *database)
 }
 
 /*
- * After the verdict that the primary keeps running, the agent's monitors need
- * not try to log in, because each hanging login would remain in the server.
+ * Returns false after the verdict that the primary keeps running although its
+ * logins hang. The agent's monitors then do not try to log in, because each
+ * hanging login would remain in the server.
  */
 bool
 stop_watch_doubts_logins(const struct database *database)
@@ -489,8 +500,9 @@ is_spent(const struct stop_watch *watch, struct moment now)
 }
 
 /*
- * A sick node does not test logins. If the disk of its audit files is full, the
- * logins would fill the pipe to openGauss's audit thread.
+ * A node whose host has a fault ("sick") does not test logins. If the disk of
+ * its audit files is full, the logins would fill the pipe to openGauss's audit
+ * thread.
  */
 bool
 stop_watch_tests_logins(const struct database *database, struct moment now)
@@ -503,8 +515,9 @@ stop_watch_tests_logins(const struct database *database, struct moment now)
 }
 
 /*
- * Uses decide_stop(), with the switchover as a trouble that begins now. The
- * standby's current report counts as the test that a successor must pass.
+ * Asks decide_stop() as if the primary had a trouble, TROUBLE_SWITCHOVER, that
+ * begins now. The standby needs no test of its disk or logins; it is enough
+ * that its server answers.
  */
 bool
 stop_watch_allows_switchover(
@@ -522,8 +535,10 @@ stop_watch_allows_switchover(
 	return decide_stop(&facts, now) == STOP_HANDS_OVER;
 }
 
-/* Returns the age of a test in ms, plus 1, for the report. 0 means that there
- * was no test. */
+/*
+ * Returns the age in ms, plus 1, of a test of the disks or of a login, for this
+ * node's report. 0 means that there was no test.
+ */
 static uint32_t
 age_ms(struct moment at, struct moment now)
 {

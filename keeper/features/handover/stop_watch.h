@@ -65,7 +65,10 @@ void stop_watch_tick(struct database *database, struct moment now);
 bool stop_watch_on_registration(struct database *database,
     const struct request *request, struct moment now);
 
-/* Returns true if the primary must get the score of a sick node. */
+/*
+ * Returns true if the primary must get the low promotion score SCORE_SICK, so
+ * that Pacemaker moves its role to another node.
+ */
 bool stop_watch_lowers_score(const struct database *database);
 
 /* Returns true if the keeper's own login to the primary hangs, so that the

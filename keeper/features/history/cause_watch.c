@@ -17,8 +17,10 @@
  * ENDING_FILE since the boot. */
 #define READ_FILE "%s.ending-read"
 
-/* A gap between two ticks counts as a stall of this node if it lasts this long,
- * or longer with a higher tolerance. */
+/*
+ * A gap between two ticks counts as a stall of this node if it lasts this long.
+ * The limit is higher if the cluster tolerates longer stalls.
+ */
 #define STALL_MS 2000
 /* After a stall, the keeper needs this time to learn what it has missed. */
 #define AFTER_STALL_MS 3000
@@ -85,9 +87,10 @@ load_ending(struct database *database)
 }
 
 /*
- * Writes the ending to its file if it has changed. During a failover the write
- * is postponed, because it would delay the writes of the record, unless this
- * node may be switched off before the failover ends.
+ * Writes the event that last ended this node's service (its "ending") to a file
+ * if it has changed. During a failover the write is postponed, because it would
+ * delay the writes of the record, unless this node may be switched off before
+ * the failover ends.
  */
 static void
 store_ending(struct database *database, struct moment now)

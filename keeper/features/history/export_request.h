@@ -52,8 +52,9 @@ struct export_request {
 };
 
 enum export_answer_kind {
-	EXPORT_REQUEST_WRITTEN, /* this event is written */
-	EXPORT_REQUEST_DONE,    /* everything is written; the last answer */
+	/* The promotion with the answer's term is in the metadatabase. */
+	EXPORT_REQUEST_WRITTEN,
+	EXPORT_REQUEST_DONE, /* everything is written; the last answer */
 	EXPORT_REQUEST_FAILED,
 };
 

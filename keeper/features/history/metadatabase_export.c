@@ -97,8 +97,10 @@ metadatabase_export_on_written(struct database *database, bool ok)
 		database->metadatabase_export.is_exported_new = true;
 }
 
-/* If the parameter now names a different metadatabase, marks all events as not
- * exported. */
+/*
+ * If the resource now names a different metadatabase, marks all promotions and
+ * fencings as not exported.
+ */
 static void
 check_target(struct database *database)
 {
@@ -189,7 +191,10 @@ handle_answer(struct database *database,
 	write_exported(database);
 }
 
-/* Returns false when no more data is available from this request. */
+/*
+ * Handles one answer of the export process. Returns false if there was none, or
+ * if the export has ended.
+ */
 static bool
 receive_answer(struct database *database, struct moment now)
 {
@@ -293,7 +298,10 @@ start_export(struct database *database, bool is_probe, struct moment now)
 		finish_export(database, "cannot start the export process", now);
 }
 
-/* Time since the newest event of either kind that was not exported. */
+/*
+ * Returns the time since the newest promotion, or since the newest fencing if
+ * that is later and some fencing was not exported yet.
+ */
 static int64_t
 since_event_ms(const struct database *database, struct moment now)
 {

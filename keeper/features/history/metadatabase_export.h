@@ -55,7 +55,7 @@ struct export_facts {
 enum export_verdict {
 	EXPORT_NOT_WANTED,
 	EXPORT_LATER,
-	EXPORT_PROBE, /* check the connection */
+	EXPORT_PROBE, /* only check the connection to the metadatabase */
 	EXPORT_WRITE, /* export the events */
 };
 

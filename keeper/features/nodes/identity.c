@@ -12,16 +12,17 @@
 
 #define PACKET_MAX 1024
 /*
- * For this long after its last view with a primary, a node introduces itself as
- * part of a serving cluster. The present view cannot show that, because it has
- * already ended when a new group forms.
+ * For this long after it was last in a majority that had a primary, a node
+ * tells new members of the group that its cluster is serving. It cannot use its
+ * present state for that, because the keepers' majority (the view) has already
+ * ended when a new group forms.
  */
 #define SERVED_MS 60000
 
 /*
- * An introduction uses an existing kind of packet, because older keepers would
- * log a new kind as unreadable. They take it for a remote command to node 0,
- * and skip it.
+ * An introduction tells the other keepers which cluster this node belongs to.
+ * It uses an existing kind of packet, because older keepers would log a new
+ * kind as unreadable. They take it for a remote command to node 0, and skip it.
  */
 size_t
 identity_put_introduction(
@@ -58,7 +59,8 @@ set_aside(struct keeper *keeper, const char *file)
 }
 
 /*
- * Renames the database's watermark file, unless the watermark has a cluster id.
+ * Renames the file with the database's watermark, the WAL position up to which
+ * this node has acknowledged commits, unless the watermark has a cluster id.
  * Such a watermark stays valid, because it describes the data directory and not
  * the node's membership.
  */
@@ -176,8 +178,8 @@ identity_start(struct keeper *keeper)
 }
 
 /*
- * Leaves the renaming of the files to the next keeper, because a write may be
- * pending here.
+ * Only writes a marker file and ends the keeper. The next keeper renames the
+ * records, because this one may still have a write pending.
  */
 void
 identity_renew(struct keeper *keeper, const char *reason)
@@ -230,8 +232,10 @@ identity_on_written(struct keeper *keeper, bool ok)
 	    moment_after(keeper_now(keeper), DISK_QUEUE_AGAIN_MS);
 }
 
-/* These functions keep the roster up to date when nodes are added or
- * removed. */
+/*
+ * These functions keep the roster, this node's list of the identities of the
+ * cluster's nodes, up to date when nodes are added or removed.
+ */
 
 static void
 follow_nodelist(struct keeper *keeper)
@@ -241,8 +245,8 @@ follow_nodelist(struct keeper *keeper)
 	struct partition_group listed = { .nnodes = 0 };
 
 	/*
-	 * Until the first quorum verdict, the list of nodes is still that of
-	 * the last connection.
+	 * Until Corosync has first reported the quorum, the list of nodes is
+	 * still that of the previous connection to Corosync.
 	 */
 	if (keeper->connection.verdict.nvoters == 0)
 		return;
@@ -294,7 +298,10 @@ identity_tick(struct keeper *keeper, struct moment now)
 	save_roster(keeper, now);
 }
 
-/* These functions exchange introductions with the members of the group. */
+/*
+ * These functions exchange introductions, the messages that say which cluster a
+ * node belongs to, with the members of the group.
+ */
 
 /* Returns nmembers if the node is no member. */
 static unsigned
@@ -318,9 +325,9 @@ meeting_with(const struct identity *identity, uint32_t node)
 }
 
 /*
- * Replaces the list of members. Keeps the verdict on each member's last
- * introduction until its next one arrives, because messages that the member
- * sent to the former group may still be delivered.
+ * Replaces the list of members. Keeps the result of checking which cluster each
+ * member belongs to until that member introduces itself again, because messages
+ * that it sent to the former group may still be delivered.
  */
 static void
 set_members(struct identity *identity, const struct partition_group *group)

@@ -21,12 +21,19 @@ struct keeper;
 struct qdevice;
 struct wire_packet;
 
-#define IDENTITY_TAG 1004 /* the disk queue's tag for writes of the roster */
+/*
+ * The disk queue's tag for writes of the file "roster", which has the
+ * identities of the cluster and its nodes.
+ */
+#define IDENTITY_TAG 1004
 
 /* The state of identity.c. */
 struct identity {
 	struct roster roster;
-	/* The introduction that this keeper has sent to the present group. */
+	/*
+	 * The message by which this keeper has told the present group which
+	 * cluster it belongs to.
+	 */
 	struct introduction sent;
 	unsigned nmembers;
 	struct identity_member {
@@ -42,7 +49,11 @@ struct identity {
 	/* This node's records do not belong to the cluster, so the keeper must
 	 * not join the group. */
 	bool is_void;
-	struct why failure; /* why void records could not be set aside */
+	/*
+	 * Why the records that do not belong to the cluster could not be
+	 * renamed.
+	 */
+	struct why failure;
 };
 
 /* Must be called before any record is read. */
@@ -53,7 +64,10 @@ void identity_on_group(struct keeper *keeper, uint32_t self,
     const struct partition_group *group, struct moment now);
 void identity_on_written(struct keeper *keeper, bool ok);
 
-/* Returns false if the packet is no introduction. */
+/*
+ * Handles another keeper's message about which cluster it belongs to. Returns
+ * false for any other packet.
+ */
 bool identity_on_packet(
     struct keeper *keeper, uint32_t sender, const struct wire_packet *packet);
 
@@ -68,8 +82,11 @@ void identity_renew(struct keeper *keeper, const char *reason);
  * answer for the quorum device. */
 void identity_fill_status(const struct keeper *keeper, struct qdevice *status);
 
-/* Returns true if void records, or those of another cluster, prevent a view.
- * Then sets a sentence and a remedy for the status. */
+/*
+ * Returns true if the keepers cannot form a majority because this node or
+ * another one has records that do not belong to this cluster. Then sets a
+ * sentence and a remedy for the status.
+ */
 bool identity_problem(const struct keeper *keeper, struct why *ret_sentence,
     struct why *ret_remedy);
 

@@ -24,8 +24,8 @@ no_score(const char *sentence)
 
 /*
  * Returns the score for a server that runs but does not answer. A primary keeps
- * its score until decide_stop() replaces it. Otherwise a single failed query or
- * a restart of the keeper would demote it.
+ * its score until decide_stop() decides that another node takes over. Otherwise
+ * a single failed query or a restart of the keeper would demote it.
  */
 static struct score_verdict
 of_silent(const struct score_facts *facts)
@@ -38,7 +38,10 @@ of_silent(const struct score_facts *facts)
 				  : no_score("its database does not answer");
 }
 
-/* True if another node would request a promotion and get a grant. */
+/*
+ * True if another node would request a promotion, and the keepers would allow
+ * it.
+ */
 static bool
 is_promotable(const struct score_facts *facts, const struct candidate *other)
 {

@@ -29,7 +29,7 @@ enum score {
 	/* Never promoted. Pacemaker gets -INFINITY, because a location
 	 * constraint could promote a node without a score. */
 	SCORE_NONE = 0,
-	SCORE_POSTPONED = 5,  /* its grant would wait for a long replay */
+	SCORE_POSTPONED = 5,  /* its promotion would wait for a long replay */
 	SCORE_SICK = 10,      /* has a fault that a restart does not correct */
 	SCORE_DEFECTIVE = 15, /* would serve, but another node has no defect */
 	SCORE_LAST = 20,      /* only if no other node can be promoted */
@@ -70,7 +70,8 @@ struct score_facts {
 	bool has_answered;
 	bool was_primary; /* its role at its last answer */
 	bool is_primary;
-	bool has_grant;  /* is being promoted */
+	/* The keepers have allowed its promotion, which is under way. */
+	bool has_grant;
 	bool is_standby; /* not a cascaded standby */
 	/* This node's data is incomplete, or cannot follow the primary. */
 	bool needs_build;
@@ -87,13 +88,20 @@ struct score_facts {
 	/* The record names another, newer primary. */
 	bool is_superseded;
 	bool is_usurper; /* promoted by hand: incumbent.h */
-	/* The other region leads, or is about to: region_run.h. */
+	/*
+	 * The other region has the primary, or is about to get it, so no node
+	 * here may be promoted: region_run.h.
+	 */
 	bool is_barred;
 	/* This primary must give up its role, by decide_stop(). */
 	bool hands_over;
 	/* Whether each of world.candidates is sick. */
 	bool others_sick[PARTITION_NODES_MAX];
-	bool is_view_missing; /* there was no active view for a long time */
+	/*
+	 * This node has not been in contact with a majority of the keepers for
+	 * a long time.
+	 */
+	bool is_view_missing;
 };
 
 struct score_verdict {

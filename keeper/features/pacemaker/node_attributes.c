@@ -252,8 +252,8 @@ decide_attribute_update_is_outbid(enum score score, int published)
 }
 
 /*
- * Returns true if Pacemaker has just chosen this node, and the published score
- * is high enough to keep that choice.
+ * Returns true if Pacemaker has just chosen to promote this node, and the score
+ * that Pacemaker has for it is high enough to keep that choice.
  */
 static bool
 confirms_choice(
@@ -488,7 +488,10 @@ fill_values(struct database *database, const struct report *own,
 	node_attributes_fill(&source, values);
 }
 
-/* Compares all attributes except positions. */
+/*
+ * Returns true if any attribute differs, apart from the WAL position and the
+ * lag, which change with each commit.
+ */
 static bool
 has_changed(const struct attribute_values *a, const struct attribute_values *b)
 {
@@ -613,9 +616,10 @@ is_urgent(const struct database *database, struct moment now)
 	if (!attributes->is_judged || strcmp(seen, published) == 0)
 		return false;
 	/*
-	 * Do not hurry to delete -INFINITY, because a start may follow the
-	 * stop. Without a score, Pacemaker would use a failed primary's
-	 * permanent one, and promote that node again.
+	 * When the database is stopped, deleting its score of -INFINITY is not
+	 * urgent, because a start may follow. Without that score, Pacemaker
+	 * would use a failed primary's permanent one, and promote that node
+	 * again.
 	 */
 	if (seen[0] == '\0' && strcmp(published, ATTRIBUTE_NEVER) == 0)
 		return false;
@@ -742,7 +746,10 @@ is_attended(const struct database *database)
 		   database->attended_at) > 0;
 }
 
-/* The server was stopped for a rebuild, and an agent may still notice it. */
+/*
+ * True if the server was stopped for a rebuild so recently that the keeper
+ * still leaves it to the agent, and reports no failure.
+ */
 static bool
 may_be_attended(const struct database *database, struct moment now)
 {

@@ -120,7 +120,10 @@ struct attribute_update_facts {
 	bool awaits_demote;
 	/* Another keeper reports that its node is being promoted. */
 	bool another_has_grant;
-	/* This node has had a grant since the keeper started. */
+	/*
+	 * The keepers have allowed a promotion of this node (a grant) since
+	 * this keeper started.
+	 */
 	bool had_grant;
 	int64_t since_grant_ms; /* time since this node last had a grant */
 	/* This node's server is the only primary, but the record names another
@@ -166,16 +169,19 @@ struct node_attributes {
 	 * once. */
 	bool is_forgotten;
 	bool is_forgotten_sent;
-	/* Send them only after the local controller has joined the cluster
-	 * again. */
+	/*
+	 * Send the lost attributes only after Pacemaker's local controller has
+	 * joined the cluster again.
+	 */
 	bool after_join;
 	struct score_verdict score;
-	bool is_judged; /* the member score is valid */
+	bool is_judged; /* the struct member "score" is valid */
 	enum score_permanent
 	    permanent; /* should this node have the permanent score? */
 	struct moment changed_at, positions_at, all_at, failed_at, died_at;
 	struct moment primary_at; /* when a primary was last online; 0: never */
-	struct moment grant_at; /* when this node last had a grant; 0: never */
+	/* When this node last had permission to promote; 0: never. */
+	struct moment grant_at;
 };
 
 void node_attributes_init(struct database *database);

@@ -19,8 +19,8 @@
 #define PACEMAKER_WORKER_ATTRIBUTES_MAX 12
 
 /*
- * An attribute of this node; an empty value deletes it. An attribute with lasts
- * set is permanent, and only one node in the cluster has it.
+ * An attribute of this node; an empty value deletes it. If "lasts" is true, the
+ * attribute is permanent, and only one node in the cluster has it.
  */
 struct pacemaker_worker_attribute {
 	char name[ATTRIBUTE_MAX];
@@ -38,7 +38,8 @@ struct pacemaker_worker_message {
 	 * and then send all attributes again, even those that the attribute
 	 * manager considers already written. */
 	bool after_join;
-	unsigned nattributes; /* at most one of them with lasts set */
+	/* At most one of the attributes may be permanent. */
+	unsigned nattributes;
 	struct pacemaker_worker_attribute
 	    attributes[PACEMAKER_WORKER_ATTRIBUTES_MAX];
 };

@@ -24,8 +24,11 @@
 /* After the loss of a primary, new scores are delayed at most this long for
  * standbys that still replay WAL. */
 #define REPLAY_MS 2000
-/* Without an active view for this long, a standby loses its score. A view
- * normally forms within milliseconds. */
+/*
+ * A standby loses its promotion score if its keeper has not been part of a
+ * majority (an active view) for this long. A view normally forms within
+ * milliseconds.
+ */
 #define VIEW_MISSING_MS 5000
 
 static void
@@ -69,7 +72,10 @@ fill_others(const struct database *database, struct moment now,
 			database->own_defect.defect.kind != DEFECT_DIRECTORY) ||
 		    decide_stop_is_as_full(
 			&database->observer.survey, &report->survey);
-		/* While a primary runs, no score depends on max_lag_bytes. */
+		/*
+		 * The loss that max_lag_bytes allows affects the scores only
+		 * while there is no primary.
+		 */
 		if (peers_primary(&database->peers, now) == NULL)
 			facts->world.candidates[i].max_lag_bytes =
 			    report->max_lag_bytes;
@@ -154,7 +160,8 @@ seems_behind(const struct database *database, struct moment now)
 	if (own == NULL || !observer_sees(database))
 		return false;
 	if (lsn_cmp(own->lsn, observer->seen.state.lsn) != 0)
-		return true; /* not in this node's report yet */
+		/* The standby's latest position is not in its report yet. */
+		return true;
 	for (unsigned i = 0; i < peers->npeers; i++) {
 		const struct peer *peer = &peers->peer[i];
 

@@ -178,7 +178,10 @@ raise_contest(const struct region_facts *facts, struct findings *findings)
 		    "gaussha status   # again, when one of them has stopped");
 }
 
-/* Adds the first reason why one region does not follow the other. */
+/*
+ * Adds a finding for the first problem between the two regions, such as invalid
+ * settings, a silent region, or two regions that both claim the primary.
+ */
 static void
 find_stances(const struct database *database, const struct region_facts *facts,
     struct moment now, struct findings *findings)

@@ -10,7 +10,10 @@
 struct database;
 struct findings;
 
-/* Adds nothing without the parameter regions. */
+/*
+ * Adds the findings about the two regions, or nothing if the resource parameter
+ * "regions" is not set.
+ */
 void region_findings_add(const struct database *database, struct moment now,
     struct findings *findings);
 

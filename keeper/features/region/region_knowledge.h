@@ -16,8 +16,9 @@
 #include "lib/moment.h"
 
 /*
- * A problem with a notice of the other region. It is reported for a while, even
- * if the next node's notice is good.
+ * A problem with a notice (a status message) of the other region. It is
+ * reported for a while, even if the notice from that region's next node is
+ * good.
  */
 struct region_alarm {
 	struct why why;
@@ -25,7 +26,7 @@ struct region_alarm {
 };
 
 struct region_state {
-	char text[REGIONS_TEXT_MAX]; /* the value of the parameter regions */
+	char text[REGIONS_TEXT_MAX]; /* the value of the parameter "regions" */
 	struct regions regions;
 	int side; /* this node's index in regions.sides; -1: not known */
 	char own_host[DB_WORKER_HOST_MAX];
@@ -37,7 +38,11 @@ struct region_state {
 	/* Index of the other region's host whose notice is read. */
 	unsigned host;
 	struct moment asked_at, admitted_at, failed_at;
-	bool has_tried_all; /* each host was tried since the link was started */
+	/*
+	 * Reading a notice was tried on each host of the other region since the
+	 * worker was started.
+	 */
+	bool has_tried_all;
 	/* The next read looks on this node's own server, for a notice that a
 	 * keeper of the other region has posted there as a guest. */
 	bool reads_guests;
@@ -47,15 +52,21 @@ struct region_state {
 	bool withholds;
 	/* One host that is not trusted for that reason, or "". */
 	char withheld[REGIONS_HOST_MAX];
-	/* Since when the notices of the host that is being read have lacked a
-	 * recent nonce; 0: they have one. */
+	/*
+	 * Since when the notices (status messages) from the host that is being
+	 * read have not repeated a recent nonce of this keeper; 0: they do.
+	 */
 	struct moment stale_since;
 	/* When a notice that was rejected for its signature last said that the
 	 * other region has a primary. */
 	struct moment rival_at;
 	struct region_alarm refusal, far_turn;
 	struct region_trust trust;
-	struct moment received_at;  /* when the last notice arrived; 0: never */
+	/*
+	 * When the other region's last notice (status message) arrived; 0:
+	 * never.
+	 */
+	struct moment received_at;
 	struct moment read_at;      /* when the read of that notice began */
 	struct region_notice other; /* the last notice of the other region */
 	/* The other region's space for WAL: the last capacity_mb in its notices
@@ -78,20 +89,29 @@ struct region_state {
 	 * has had them without a long interruption.
 	 */
 	struct moment active_at, back_at;
-	/* When this region last had a primary, began a new turn, or regained a
-	 * majority and a server. */
+	/*
+	 * When this region last had a primary, began a new turn (a period in
+	 * which one region has the right to write), or regained a majority and
+	 * a server.
+	 */
 	struct moment primary_at;
-	/* When the primary last requested a grant for a later turn:
-	 * renew_turn(). */
+	/*
+	 * When the primary last asked to continue in a later turn, because both
+	 * regions had taken over: renew_turn().
+	 */
 	struct moment renewed_at;
-	/* The turn that was offered in the last planned switch that this keeper
-	 * saw. */
+	/*
+	 * The turn (a period with the right to write) that one region offered
+	 * to the other in the last planned switch that this keeper saw.
+	 */
 	uint64_t offered_turn;
 	/* The number of the view in which `last` was read from the record. */
 	uint64_t view;
 	struct region last;
-	/* When this region's leader was last seen answering or being
-	 * rebuilt. */
+	/*
+	 * When this region's leader, the node that streams from the other
+	 * region, was last seen answering or being rebuilt.
+	 */
 	struct moment led_at;
 	struct moment served_at; /* when the other region last served */
 	/* When the planned switch to the other region expires. */

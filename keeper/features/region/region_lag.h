@@ -17,7 +17,10 @@ struct region_lag {
 	/* All commits from before this time have reached the following region;
 	 * 0: unknown. */
 	struct moment complete_at;
-	/* When the primary had the position `seen`; 0: none is known. */
+	/*
+	 * When the primary had the WAL position `seen`; 0: no position is
+	 * known.
+	 */
 	struct moment seen_at;
 	struct position seen, arrived;
 	/* The number of samples: positions of the primary that the following

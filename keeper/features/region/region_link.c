@@ -32,7 +32,10 @@ other_side(const struct region_state *state)
 	return &state->regions.sides[1 - state->side];
 }
 
-/* Returns the address of the server on which the notice is read. */
+/*
+ * Returns the address of the server on which the other region's notice (its
+ * status message) is read.
+ */
 static const char *
 read_host(const struct region_state *state)
 {
@@ -161,8 +164,11 @@ raise_alarm(const struct database *database, struct region_alarm *alarm,
 	alarm->until = moment_after(now, ALARM_MS);
 }
 
-/* Stores a notice of the other region. Returns false if its turn is implausibly
- * far ahead, so that the next host must be tried. */
+/*
+ * Stores a notice (status message) of the other region. Returns false if its
+ * turn, which counts the changes of the leading region, is implausibly far
+ * ahead, so that the next host must be tried.
+ */
 static bool
 accept_notice(struct database *database, const struct region_notice *notice,
     const struct server_state *server, struct moment now)
@@ -299,8 +305,11 @@ on_read(struct database *database, const struct db_worker_answer *answer,
 	try_next_host(database, now);
 }
 
-/* Posts this region's notice. Does nothing without an active view, because the
- * record may be outdated then. */
+/*
+ * Posts the notice that describes this region to the other one. Does nothing
+ * without a majority of the keepers (an active view), because the record may be
+ * outdated then.
+ */
 static void
 post_notice(struct database *database, struct moment now)
 {

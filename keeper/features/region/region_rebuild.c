@@ -30,9 +30,10 @@ is_foreign(const struct database *database, const struct region_facts *facts)
 }
 
 /*
- * Returns true if this standby has more WAL than the leader. The proof that its
- * data may be overwritten refers to the primary's WAL, of which the leader may
- * have received less.
+ * Returns true if this standby has more WAL than the leader, the node of this
+ * region that streams from the other region. The proof that the standby's data
+ * may be overwritten refers to the primary's WAL, of which the leader may have
+ * received less.
  */
 static bool
 is_ahead_of(const struct database *database, const struct report *leader)
@@ -117,9 +118,11 @@ needs_copy(const struct database *database, const struct region_facts *facts,
 						 data->watermark->term)));
 }
 
-/* True if a promotion in the other region may have given up commits that this
- * data has. While this region leads, that is possible only for data from an
- * earlier turn. */
+/*
+ * True if a promotion in the other region may have given up commits that this
+ * data has. While this region has the primary, that is possible only for data
+ * from before it last took over.
+ */
 static bool
 is_before_loss(const struct database *database,
     const struct region_facts *facts, const struct content_facts *data)
@@ -135,8 +138,9 @@ is_before_loss(const struct database *database,
 }
 
 /*
- * Judges the data of a node in a region that follows. Commits that this cluster
- * has acknowledged in the other region's turn are from a time when the two were
+ * Judges whether this node's data may be overwritten while the other region has
+ * the primary. If this cluster has acknowledged commits in a term that belongs
+ * to the other region's turn, they are from a time when the two regions were
  * separated.
  */
 static enum content

@@ -14,15 +14,22 @@
 #include "keeper/services/database/database_send.h"
 #include "lib/log.h"
 
-#define LEADER_MS 2000 /* a leader that is down for this long is replaced */
+/*
+ * The leader, the node that streams from the other region, is replaced when it
+ * has been down for this long.
+ */
+#define LEADER_MS 2000
 /*
  * While the leader's node still reports its database, the leader is replaced
  * only after this longer time, because a server starts some seconds after its
  * rebuild.
  */
 #define STARTING_MS 15000
-/* When the other region has not served for this long, the leader is chosen
- * anew, so that it is the best node for a takeover. */
+/*
+ * When the other region has not served for this long, this region chooses anew
+ * which node streams from there (its leader), so that it is the best node for a
+ * takeover.
+ */
 #define UNSERVED_MS 5000
 #define SWITCH_MS   60000
 /* A planned switch is given up if it has not finished this long after the
@@ -36,8 +43,10 @@
 #define WAITING_MS 25000
 #define AGAIN_MS   200
 #define HURRY_MS   20000
-/* The deadline of the grant that renew_turn() requests, and the least time
- * between two such requests. */
+/*
+ * The deadline of renew_turn()'s request to move the primary to a later term,
+ * and the least time between two such requests.
+ */
 #define RENEW_MS 30000
 /*
  * A planned switch is refused if the other region lags by more than this,
@@ -68,9 +77,10 @@ is_confirmed_by_member(const struct database *database, struct moment now)
 }
 
 /*
- * Sets is_confirmed if this region is known to lead: it has a primary, the
- * other region confirms it, or this keeper saw its turn begin. A turn that is
- * first seen after a change of view proves nothing, because it may be over.
+ * Sets is_confirmed if this region is known to have the right to write: it has
+ * a primary, the other region confirms it, or this keeper saw the region get
+ * that right (its turn begin). A turn that is first seen after the keepers'
+ * membership has changed proves nothing, because it may be over.
  */
 static void
 confirm_lead(struct database *database, const struct record *record,
@@ -144,9 +154,11 @@ choose_leader(
 	return decide_region_leader(nodes, n, leader);
 }
 
-/* Returns true if this region's leader is kept. While the other region serves,
- * even a leader that is being rebuilt is kept, because this region's other
- * nodes are copied from it. */
+/*
+ * Returns true if this region keeps its leader, the node that streams from the
+ * other region. While the other region serves, even a leader that is being
+ * rebuilt is kept, because this region's other nodes are copied from it.
+ */
 static bool
 leader_stays(const struct database *database, const struct region *own,
     struct moment now)
@@ -189,8 +201,8 @@ find_leader(
 
 /*
  * Returns true if all nodes that are online stream, and have WAL of the other
- * region's turn. A node that joins later detects from its older term that it
- * must keep a copy of its data before its rebuild.
+ * region's present term. A node that joins later detects from its older term
+ * that it must keep a copy of its data before its rebuild.
  */
 static bool
 has_returned(const struct database *database, struct moment now)
@@ -209,8 +221,11 @@ has_returned(const struct database *database, struct moment now)
 	       peers_all_reporting(&database->peers, now);
 }
 
-/* Updates this region's stance, turn and leader in the record. Every keeper may
- * propose the update; only the first proposal is accepted. */
+/*
+ * Updates in the record whether this region leads or follows, in which turn,
+ * and which of its nodes streams from the other region. Every keeper may
+ * propose the update; only the first proposal is accepted.
+ */
 static void
 update_record(struct database *database, struct moment now)
 {
@@ -237,8 +252,11 @@ update_record(struct database *database, struct moment now)
 		record_region(database, &next);
 }
 
-/* If both regions have taken over, moves this region's primary to a later turn.
- * It requests a new grant for that, as for any new term. */
+/*
+ * If both regions have taken over, moves this region's primary to a later turn,
+ * that is, a higher range of terms. The primary needs the keepers' permission
+ * for that, as for any new term.
+ */
 static void
 renew_turn(struct database *database, const struct region_facts *facts,
     struct moment now)
@@ -515,8 +533,9 @@ begin_following(struct database *database, bool only_asks, struct moment now)
 }
 
 /*
- * Handles gaussha region takeover. A region that already leads only needs a new
- * turn; the usual promotion then chooses the node.
+ * Handles gaussha region takeover. If this region already has the right to
+ * write, it only moves to a higher range of terms (a new turn); the usual
+ * promotion then chooses the node.
  */
 static bool
 take_over(struct database *database, const struct request *request,

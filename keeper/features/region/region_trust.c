@@ -39,10 +39,11 @@ decide_region_trust_requires(const struct region_signing_facts *facts)
 }
 
 /*
- * A node can read a notice only from a server that trusts its address. So a
- * region that cannot read any notice trusts the other region without knowing
- * its packet filter; otherwise two regions with filters would wait for each
- * other forever. A region without a filter never waits.
+ * A node can read the other region's notice, which describes that region's
+ * packet filter, only from a server that trusts the node's address. So a region
+ * that cannot read any notice trusts the other region without knowing its
+ * filter; otherwise two regions with filters would wait for each other forever.
+ * A region without a filter never waits.
  */
 const char *
 decide_region_trust_admits(const struct region_filter_facts *facts)
@@ -203,9 +204,12 @@ on_key_loaded(void *context)
 	explicit_bzero(loader->result, sizeof(*loader->result));
 }
 
-/* Rereads the key every RELOAD_MS in a child process; must be called often.
+/*
+ * Rereads the key every RELOAD_MS in a child process; must be called often.
  * *key is updated when the child ends, unless region_key_forget() is called
- * before. With sets_mark, the child also creates the marker file. */
+ * before. With sets_mark, the child also creates the file DATABASE.signed,
+ * which makes signatures mandatory.
+ */
 static void
 region_key_tick(struct keeper *keeper, struct region_key *key,
     const char *database, bool sets_mark, struct moment now)

@@ -48,7 +48,11 @@ bool decide_region_trust_requires(const struct region_signing_facts *facts);
 bool decide_region_trust_marks(const struct region_signing_facts *facts);
 
 struct region_filter_facts {
-	bool is_wanted; /* local_access=owner */
+	/*
+	 * The resource has local_access=owner, so the other region's packet
+	 * filter matters.
+	 */
+	bool is_wanted;
 	enum access_proof own;
 	/* A notice was received, or reading one was tried on each node of the
 	 * other region. */
@@ -136,8 +140,10 @@ void region_trust_forget(struct database *database);
 bool region_trust_is_required(
     const struct database *database, struct moment now);
 
-/* Completes the notice and writes its text for the server at host, signed if
- * there is a key. */
+/*
+ * Completes the notice that describes this region, and writes its text for
+ * posting on the server at "host". Signs it if there is a key.
+ */
 void region_trust_put(const struct database *database,
     struct region_notice *notice, const char *host, struct moment now,
     char ret_text[WHY_MAX]);
@@ -145,8 +151,10 @@ void region_trust_put(const struct database *database,
 /* Returns the nonce for the next read of a notice, or 0 if none is needed. */
 uint64_t region_trust_question(struct database *database, struct moment now);
 
-/* Verifies the signature of a notice. text is the notice as it was read from
- * host, and notice is its parsed form. */
+/*
+ * Verifies the signature of the other region's notice. "text" is the notice as
+ * it was read from the server at "host", and *notice is its parsed form.
+ */
 enum region_proof region_trust_judge(struct database *database,
     const char *text, const struct region_notice *notice, const char *host,
     struct moment now);

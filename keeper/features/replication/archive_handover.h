@@ -19,8 +19,11 @@ struct archive_handover {
 	/* All WAL before this position is archived. 0 if that is not known: the
 	 * keepers have restarted, or the primary was in the other region. */
 	struct lsn from;
-	/* The incarnation of this node's data when `from` was set. Restored
-	 * data has other WAL, to which that position does not apply. */
+	/*
+	 * The id (incarnation) of this node's data when `from` was set.
+	 * Restored data has another id and other WAL, to which that position
+	 * does not apply.
+	 */
 	uint64_t data;
 	/*
 	 * The server has been a standby since its WAL files were last marked
@@ -31,7 +34,8 @@ struct archive_handover {
 };
 
 struct archive_facts {
-	uint64_t data; /* the incarnation; 0: unknown */
+	/* The id (incarnation) of this node's data; 0: unknown. */
+	uint64_t data;
 	bool is_primary, is_standby;
 	struct lsn end; /* the end of this node's WAL, on a standby */
 	/* How far this node and the primary on another node have archived; 0
@@ -58,9 +62,9 @@ void archive_handover_on_answer(
     struct database *database, const struct db_worker_answer *answer);
 
 /*
- * Corrects the archive position in a new primary's survey. Until the inherited
- * WAL files are marked for archiving, the survey would not show that they still
- * wait.
+ * Corrects the archive position that was read from a new primary, in *survey.
+ * Until the former primary's unarchived WAL files are marked for archiving
+ * here, the server would not show that they still wait.
  */
 void archive_handover_correct(
     const struct database *database, struct survey *survey);

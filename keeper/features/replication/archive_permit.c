@@ -12,7 +12,10 @@
 #include "lib/log.h"
 #include "lib/text.h"
 
-/* Interval for updating the permit. A new term or role is written at once. */
+/*
+ * Interval for updating the permit, the file that allows this node to archive
+ * WAL. A new term or role is written at once.
+ */
 #define COMPARE_MS 1000
 
 static const char *
@@ -85,8 +88,10 @@ take_regions(const struct database *database, struct storage_permit *permit)
 	const struct regions_side *other =
 	    &state->regions.sides[state->side == 0];
 
-	/* Keep the permit's hosts if the keeper has just started and does not
-	 * know yet which of the two regions it is in. */
+	/*
+	 * Keep the list of hosts in the archive permit if the keeper has just
+	 * started and does not know yet which of the two regions it is in.
+	 */
 	if (region_state_is_on(database) && state->side < 0)
 		return;
 	permit->host[0] = permit->partners[0] = '\0';
@@ -171,8 +176,11 @@ publish(struct database *database, struct moment now)
 	state->write_at = moment_after(now, STORAGE_TOUCH_MS);
 }
 
-/* A new claim is made only in an archive that gaussha backup setup has marked,
- * and so never in an empty mount point. */
+/*
+ * Returns true if this node may claim the WAL archive, that is, register there
+ * as its writer. The archive must have a file that gaussha backup setup or an
+ * earlier claim has left, so that an empty mount point is never claimed.
+ */
 static bool
 is_claimable(
     const struct instance *owner, const char *command, const char *archive)
@@ -237,9 +245,9 @@ on_attended(void *context)
 }
 
 /*
- * Returns true if the claim must be made or renewed. It is renewed also while
- * the database is stopped, so that a clone of this node cannot take the claim
- * over meanwhile.
+ * Returns true if this node's claim to the WAL archive must be made or renewed.
+ * It is renewed also while the database is stopped, so that a clone of this
+ * node cannot take the claim over meanwhile.
  */
 static bool
 wants_attending(const struct database *database, struct moment now)
@@ -253,9 +261,10 @@ wants_attending(const struct database *database, struct moment now)
 	    background_task_is_under_way(&state->task))
 		return false;
 	/*
-	 * After a boot, the record may still name this node as the primary.
-	 * Make no claim until a primary was seen or this node has a grant,
-	 * because the claim would delay that of the next primary.
+	 * After a boot, the record may still name this node as the primary. Do
+	 * not claim the WAL archive until a primary was seen or this node is
+	 * being promoted, because the claim would delay that of the next
+	 * primary.
 	 */
 	if (state->permit.met_term == 0 &&
 	    database->grant == DATABASE_GRANT_NONE)

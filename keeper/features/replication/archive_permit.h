@@ -17,7 +17,8 @@ struct database;
 struct archive_permit {
 	bool is_loaded; /* the former keeper's permit has been read */
 	/*
-	 * The permit as it was last written. It stays while no view is active.
+	 * The permit to archive WAL, as it was last written. It is not changed
+	 * while the keepers have no majority.
 	 */
 	struct storage_permit permit;
 	struct moment write_at; /* when the permit is next updated */

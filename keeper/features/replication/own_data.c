@@ -29,7 +29,10 @@ has_replayed(const struct member *member, struct lsn position,
 	return false;
 }
 
-/* Returns the highest position that k members have replayed. */
+/*
+ * Returns the highest WAL position that at least group->k of the group's
+ * standbys have replayed.
+ */
 static struct lsn
 reached_by(const struct rule_group *group, const struct sender_fact senders[],
     unsigned nsenders)
@@ -106,9 +109,11 @@ has_watermark(const struct content_facts *facts)
 	       facts->watermark->incarnation == facts->incarnation;
 }
 
-/* Returns the term of the data: the higher of the terms in its WAL and in its
- * watermark. The watermark's is higher if the WAL has no record of that term
- * yet. */
+/*
+ * Returns the term of the data: the higher of the terms in its WAL and in its
+ * watermark, the keeper's stored note of acknowledged WAL. The watermark's is
+ * higher if the WAL has no record of that term yet.
+ */
 static uint64_t
 term_of(const struct content_facts *facts)
 {
@@ -118,9 +123,10 @@ term_of(const struct content_facts *facts)
 }
 
 /*
- * Returns the watermark's position, or 0 if the watermark is from an earlier
- * term than the data. It is obsolete then: this node could stream from the
- * later primary, so that primary had all of the earlier WAL.
+ * Returns the WAL position up to which the data is known to have acknowledged
+ * commits (its watermark), or 0 if the watermark is from an earlier term than
+ * the data. It is obsolete then: this node could stream from the later primary,
+ * so that primary had all of the earlier WAL.
  */
 static struct lsn
 acknowledged_lsn(const struct content_facts *facts)
@@ -156,8 +162,8 @@ loss_verdict(const struct content_facts *facts, struct lsn from, uint64_t term,
 }
 
 /*
- * Returns the verdict for data of a term that the cluster has granted twice, or
- * has forgotten.
+ * Returns the verdict for data that was written in a term that the cluster has
+ * given to two primaries, or has forgotten.
  */
 static struct content_verdict
 judge_other_history(const struct content_facts *facts)
@@ -204,8 +210,10 @@ doubt_about(const struct content_facts *facts,
 	return CONTENT_CONTAINED;
 }
 
-/* Examines the promotions since the data's term. A loss that is certain takes
- * precedence over a doubt. */
+/*
+ * Judges whether any promotion since the data's term has lost commits that the
+ * data has. A loss that is certain takes precedence over a possible one.
+ */
 static struct content_verdict
 judge_promotions(const struct content_facts *facts, uint64_t term)
 {
@@ -332,8 +340,11 @@ decide_content_of_follower(const struct content_facts *facts)
 							  : verdict;
 }
 
-/* The least time between two writes of the watermark, so that they do not delay
- * writes of the record. */
+/*
+ * The least time between two writes of the watermark (watermark.h), the file
+ * with the last acknowledged WAL position, so that they do not delay writes of
+ * the record.
+ */
 #define WRITE_MS 1000
 /* A promotion normally enters the history well within this time after the new
  * primary is first seen. */
@@ -349,13 +360,17 @@ own_data_load(
 		own->watermark = *found;
 	own->is_inherited = found == NULL && is_inherited;
 	/*
-	 * Write an empty watermark, because the next keeper would take a record
-	 * without one for that of an older GaussHA version.
+	 * Write an empty watermark file, because the next keeper would conclude
+	 * from a record without that file that an older GaussHA version has
+	 * managed the database.
 	 */
 	own->is_new = found == NULL && !is_inherited;
 }
 
-/* Returns the recorded primary, if it runs with the term of its grant. */
+/*
+ * Returns the report of the recorded primary if it runs in the term for which
+ * it was promoted; otherwise NULL.
+ */
 static const struct report *
 find_primary(const struct database *database, struct moment now)
 {
@@ -464,9 +479,12 @@ is_replicated(const struct database *database, struct moment now)
 	       (primary != NULL || !region_state_leads(database));
 }
 
-/* Raises the watermark to lsn, but not beyond the end of this node's WAL. Call
- * it only while this node is the granted primary or streams, so that its data
- * is the primary's or an earlier state of it. */
+/*
+ * Raises the watermark, the stored position up to which this node has
+ * acknowledged commits, to "lsn", but not beyond the end of this node's WAL.
+ * Call it only while this node is the recorded primary or streams, so that its
+ * data is the primary's or an earlier state of it.
+ */
 static void
 raise_watermark(struct database *database, const char *primary, struct lsn lsn)
 {
@@ -559,8 +577,9 @@ track_lone_run(struct database *database, struct moment now)
 		own->replicated_run = 0;
 	}
 	/*
-	 * Clear ran_alone on every tick, because the agent keeps setting it
-	 * until it has learned that the server replicates.
+	 * Once the server has replicated, it no longer counts as having run
+	 * outside of the cluster. Clear ran_alone on every tick, because the
+	 * agent keeps setting it until it has learned of the replication.
 	 */
 	if (was_replicated(database))
 		own->ran_alone = false;
@@ -573,9 +592,9 @@ track_lone_run(struct database *database, struct moment now)
 }
 
 /*
- * Stores the id of the other region's last lossy promotion in the watermark.
- * Does so only while that region's notices arrive, because the last one may be
- * outdated otherwise.
+ * Stores in the watermark which promotion of the other region was the last that
+ * may have lost commits. Does so only while that region's notices (status
+ * messages) arrive, because the last notice may be outdated otherwise.
  */
 static void
 note_other_loss(struct database *database, struct moment now)
@@ -733,8 +752,9 @@ detect_loss(struct database *database, struct moment now)
 }
 
 /*
- * Forgets the loss when an administrator has deleted the kept copy, or has had
- * the data overwritten.
+ * Forgets that this node had commits that the primary lacks, when an
+ * administrator has deleted the kept copy of the data, or has had the data
+ * overwritten.
  */
 static void
 forget_loss(struct database *database)

@@ -22,10 +22,10 @@ struct report;
  */
 
 /*
- * Returns the highest position that enough standbys of the rule have replayed,
- * at most end, the end of the primary's WAL. Returns 0 if too few of them
- * stream. Flushed positions are not used, because they may lie inside a WAL
- * record, which a promotion rightly drops.
+ * Returns the highest position that as many standbys as a commit needs under
+ * "rule" have replayed, but at most "end", the end of the primary's WAL.
+ * Returns 0 if too few of them stream. Flushed positions are not used, because
+ * they may lie inside a WAL record, which a promotion rightly drops.
  */
 struct lsn decide_watermark(const struct rule *rule, struct lsn end,
     const struct sender_fact senders[], unsigned nsenders);
@@ -54,8 +54,10 @@ struct content_facts {
 	 * watermark. */
 	bool is_inherited;
 
-	/* The name of the recorded primary; NULL unless it runs with the term
-	 * of its grant. */
+	/*
+	 * The name of the recorded primary; NULL unless it runs in the term for
+	 * which it was promoted.
+	 */
 	const char *primary;
 	uint64_t primary_term;
 	struct lsn primary_end;
@@ -66,8 +68,10 @@ struct content_facts {
 	/* The present primary's promotion should be in the history by now. A
 	 * promotion is entered when its commits are acknowledged. */
 	bool is_history_late;
-	/* The record still has the rules of earlier primaries, because the
-	 * standbys have not confirmed the new primary's WAL yet. */
+	/*
+	 * The record still lists the synchronous standbys of earlier primaries,
+	 * because the standbys have not confirmed the new primary's WAL yet.
+	 */
 	bool awaits_barrier;
 };
 
@@ -130,9 +134,12 @@ struct own_data {
 	int64_t replicated_run;
 };
 
-/* Initializes the watermark. found is the stored one, or NULL. In the latter
- * case, is_inherited says whether an older GaussHA version has managed this
- * database on this node. */
+/*
+ * Initializes the watermark, the position up to which this node's data has
+ * acknowledged commits. "found" is the stored one, or NULL. In the latter case,
+ * is_inherited says whether an older GaussHA version has managed this database
+ * on this node.
+ */
 void own_data_load(struct database *database, const struct watermark *found,
     bool is_inherited);
 
@@ -146,11 +153,11 @@ struct content_facts own_data_facts(
     const struct database *database, struct moment now);
 
 /*
- * Sets content, sees_server, is_replicated and is_astray in the agent's answer.
- * is_replicated: since this server started, it has streamed from the recorded
- * primary; or it is that primary, and its standbys have all WAL that it had at
- * its grant. is_astray: this standby streams from another primary, or was
- * promoted by hand.
+ * Sets the members "content", "sees_server", "is_replicated" and "is_astray" in
+ * the agent's answer. is_replicated: since this server started, it has streamed
+ * from the recorded primary; or it is that primary, and its standbys have all
+ * WAL that it had at its grant. is_astray: this standby streams from another
+ * primary, or was promoted by hand.
  */
 void own_data_fill_answer(const struct database *database, struct moment now,
     struct answer_surroundings *around);

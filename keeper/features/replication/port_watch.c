@@ -215,7 +215,10 @@ poll_all(void *context)
 		    &watch->timer, PORT_PROBE_POLL_MS, poll_all, database);
 }
 
-/* Returns the report of the peer at this index if it is to be probed. */
+/*
+ * Returns the report of the peer at this index if its ports are to be probed;
+ * otherwise NULL.
+ */
 static const struct report *
 find_target(const struct database *database, unsigned i, struct moment now)
 {

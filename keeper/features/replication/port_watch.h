@@ -44,7 +44,10 @@ struct port_probe {
 	struct moment deadline;
 };
 
-/* from and to are IP addresses; host names are not resolved. */
+/*
+ * Starts a probe. "from" and "to" are IP addresses; host names are not
+ * resolved.
+ */
 void port_probe_start(struct port_probe *probe, const char *from,
     const char *to, unsigned port, bool is_long, struct moment now);
 

@@ -29,7 +29,10 @@ decide_read_only(const struct read_only_facts *facts)
 }
 
 #define SET_MS 5000
-/* Interval between attempts, so that the next survey can show the change. */
+/*
+ * Interval between attempts to change the read-only state, so that the keeper's
+ * next survey of the server's settings can show the result.
+ */
 #define AGAIN_MS 15000
 
 void

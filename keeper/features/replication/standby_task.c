@@ -265,9 +265,11 @@ is_in_any_rule(const struct database *database)
 	return false;
 }
 
-/* A requested rebuild is held back while a rule in the record names this
- * standby: until the primary has chosen another synchronous standby, and that
- * one has received the earlier commits too. */
+/*
+ * A requested rebuild is held back while the record lists this node as a
+ * synchronous standby: until the primary has chosen another one, and that one
+ * has received the earlier commits too.
+ */
 void
 standby_task_fill_answer(
     const struct database *database, struct answer_surroundings *around)
@@ -326,8 +328,9 @@ standby_task_tick(struct database *database, struct moment now)
 
 	wake_repairer(database, now);
 	/*
-	 * Drop the request, because otherwise the restart would come
-	 * unexpectedly after the defect is repaired.
+	 * Drop a request to restart a standby that would not start again.
+	 * Otherwise the restart would come unexpectedly after the cause is
+	 * repaired.
 	 */
 	if (task->kind == REQUEST_TASK_RESTART &&
 	    decide_defect_prevents_start(database->own.defect.kind)) {

@@ -77,7 +77,10 @@ bool standby_task_request(struct database *database,
 void standby_task_on_message(struct database *database,
     const struct task_message *message, struct moment now);
 
-/* Adds the task, and whether it may start, to the answer for the agent. */
+/*
+ * Adds the requested restart or rebuild, and whether it may start, to the
+ * answer for the agent.
+ */
 void standby_task_fill_answer(
     const struct database *database, struct answer_surroundings *around);
 

@@ -87,7 +87,10 @@ decide_wal_limit_drops(const struct wal_limit_facts *facts)
 }
 
 #define SET_MS 5000
-/* Interval between attempts, so that the next survey can show the change. */
+/*
+ * Interval between attempts to set the WAL limit or drop a slot, so that the
+ * keeper's next survey of the server can show the result.
+ */
 #define AGAIN_MS 15000
 
 uint32_t
@@ -207,8 +210,9 @@ drop_former(struct database *database, struct moment now)
 }
 
 /*
- * Drops the slot of the other region's former leader. That node streams from
- * the present leader, and its slot here would keep WAL up to the limit.
+ * Drops the slot of the node of the other region that formerly streamed from
+ * this primary. That node now streams from another node of its region, and its
+ * slot here would keep WAL up to the limit.
  */
 static void
 drop_former_leader(struct database *database, struct moment now)

@@ -31,7 +31,7 @@ void decide_proving_findings(const struct backup_config *config,
 void backup_findings_add(const struct database *database, struct moment now,
     struct findings *findings);
 
-/* Adds the member "backup" if backups are set up. */
+/* Adds the JSON member "backup" if backups are set up. */
 void backup_findings_print(struct json *json, const struct database *database);
 
 #endif

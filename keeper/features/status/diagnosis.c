@@ -95,8 +95,10 @@ find_unsafe_failover(const struct database *database, struct moment now,
 	    "gaussha status; crm_mon -1 shows why a database does not run");
 }
 
-/* Warns if new commits exist only on the primary: no standby streams, and the
- * last rule has no groups, so commits wait for no standby. */
+/*
+ * Warns if new commits exist only on the primary: no standby streams, and the
+ * record requires no synchronous standby.
+ */
 static void
 find_single_copy(const struct database *database, struct moment now,
     struct findings *findings)
@@ -433,9 +435,9 @@ find_links(const struct database *database, struct moment now,
 
 /*
  * Returns true if the quorum device still has a vote although the number of
- * nodes is odd now. A new node does not count toward a majority before it has
- * been in a view, so a pair that has just got a third node still depends on the
- * device's vote.
+ * nodes is odd now. A new node does not count toward a majority until the
+ * keepers have once formed a majority (a view) with it, so a pair that has just
+ * got a third node still depends on the device's vote.
  */
 static bool
 has_surplus_vote(const struct view *view)

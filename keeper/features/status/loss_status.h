@@ -31,7 +31,7 @@ void loss_status_forecast(const struct database *database,
 void loss_status_add_findings(const struct database *database,
     struct moment now, struct findings *findings);
 
-/* Adds the member loss to a promotion of the history. */
+/* Adds the JSON member "loss" to a promotion of the history. */
 void loss_status_print_entry(
     struct json *json, const struct promotion_entry *entry);
 

@@ -14,7 +14,10 @@ struct findings;
 struct json;
 struct why;
 
-/* Adds nothing without the parameter regions. */
+/*
+ * Adds the state of the two regions, or nothing if the resource parameter
+ * "regions" is not set.
+ */
 void region_json_print(struct json *json, const struct database *database,
     const struct findings *findings, struct moment now);
 

@@ -16,8 +16,10 @@
 /* Shorter stalls are ignored, because keepers report only twice a second, so
  * such gaps between messages are normal. */
 #define SHORTEST_MS 1000
-/* Longer stalls are ignored: they mean that the machine was suspended, which no
- * tolerance is meant to cover. */
+/*
+ * Longer stalls are ignored: they mean that the machine was suspended, which a
+ * cluster is not meant to tolerate.
+ */
 #define LONGEST_MS 120000
 /* A gap counts as a stall only if messages have flowed, with unchanged members,
  * for this long before and after it. */
@@ -70,8 +72,8 @@ discard_gap(struct keeper *keeper, struct moment now)
 }
 
 /*
- * Compares only the number of members, because after a stall that outlasts the
- * token, the same members form a new ring.
+ * Compares only the number of members, and not Corosync's ring, because after a
+ * stall longer than Corosync's token timeout the same members form a new ring.
  */
 void
 stalls_on_group(struct keeper *keeper, unsigned nmembers, struct moment now)

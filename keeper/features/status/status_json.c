@@ -200,7 +200,10 @@ print_record(struct json *json, const struct database *database)
 	    json, "held_by_person", pause_is_ordered(record, PAUSE_BY_PERSON));
 	json_flag(json, "held_by_maintenance",
 	    pause_is_ordered(record, PAUSE_BY_MAINTENANCE));
-	/* Leases are still required while a pause begins or ends. */
+	/*
+	 * Leases are still required while a pause of promotions is beginning or
+	 * ending.
+	 */
 	json_flag(json, "leases_count", !pause_frees_leases(record));
 	json_flag(json, "spent", record->spent);
 	print_numbers(json, "members", record->members, record->nmembers);
@@ -442,7 +445,10 @@ print_service(struct json *json, const struct peers *peers,
 	const struct report *primary = peers_primary(peers, now);
 
 	json_open(json, "service", '{');
-	/* Keepers before 0.6.0 report neither their port nor a wait. */
+	/*
+	 * Keepers before GaussHA 0.6.0 report neither the port for clients nor
+	 * for how long commits have waited.
+	 */
 	if (primary != NULL && primary->service.client_port != 0)
 		json_number(
 		    json, "writes_waiting_s", primary->service.waited_s);

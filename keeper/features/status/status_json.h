@@ -19,8 +19,10 @@
 
 struct keeper;
 
-/* Returns the length without the terminating NUL. database "" selects all
- * databases. If the text does not fit, it is { "error": "..." }. */
+/*
+ * Returns the length without the terminating NUL. An empty "database" selects
+ * all databases. If the text does not fit, it is { "error": "..." }.
+ */
 size_t status_json_print(struct keeper *keeper, const char *database,
     struct moment now, char *text, size_t size);
 

@@ -4,10 +4,12 @@
 #include "keeper/services/group/peers.h"
 #include "lib/why.h"
 
-/* Returns a node whose max_locks_per_transaction is too low to follow this one,
+/*
+ * Returns a node whose max_locks_per_transaction is too low to follow this one,
  * or NULL. Also uses reports from before the last change of the group, so that
- * the defect lasts through a failover. Skips a node that is away, because a
- * change of its setting may be queued. */
+ * the result does not change during a failover. Skips a node that has left the
+ * group, because a change of its setting may be queued.
+ */
 static const struct report *
 find_fewer_locks(const struct report *own, const struct peers *peers)
 {

@@ -6,8 +6,9 @@
 #include "keeper/services/group/peers.h"
 
 /*
- * One call adds at most this much to a time of absence, because a keeper that
- * was paused knows nothing about the time in between.
+ * One call of decide_results() adds at most this much to the time for which
+ * something, such as a primary, has been missing. A keeper that was paused
+ * knows nothing about the time in between.
  */
 #define STEP_MAX_MS 2000
 /* A standby counts as receiving WAL if its position has moved at most this long
@@ -90,7 +91,7 @@ list_standbys(struct results *results, const struct result_facts *facts)
 }
 
 /*
- * Compares positions too, because a stream may stay open although no WAL
+ * Compares WAL positions too, because a stream may stay open although no WAL
  * arrives.
  */
 bool

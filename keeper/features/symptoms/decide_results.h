@@ -27,11 +27,17 @@ struct peers;
 /* A WAL file may wait this long for the archive before that is reported,
  * because a busy archive_command can be late without failing. */
 #define RESULT_ARCHIVE_S 300
-/* A result must be back for this long before its time of absence is reset. So a
- * standby that crashes soon after each start is still reported. */
+/*
+ * A result, such as a primary or a standby's stream, must be back for this long
+ * before its time of absence is reset. So a standby that crashes soon after
+ * each start is still reported.
+ */
 #define RESULT_STEADY_MS 15000
 
-/* Tracks for how long a result has been missing. Initially all zero. */
+/*
+ * Tracks for how long a result, such as a primary or a standby's stream, has
+ * been missing. Initially all zero.
+ */
 struct absence {
 	bool is_now;
 	/* Total time missing since the result was last present for
@@ -82,8 +88,10 @@ struct result_facts {
 bool decide_has_wal(
     const struct peers *peers, uint32_t node, struct moment now);
 
-/* Updates for how long each result has been missing. Call it about once a
- * second. */
+/*
+ * Updates for how long the cluster has lacked a primary, logins, fast commits,
+ * archiving, and each standby's stream. Call it about once a second.
+ */
 void decide_results(struct results *results, const struct result_facts *facts,
     struct moment now);
 

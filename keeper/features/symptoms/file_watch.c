@@ -127,8 +127,9 @@ file_watch_tick(struct database *database, struct moment now)
 }
 
 /*
- * Reports no result from before the server's last stop, because the files may
- * have been replaced meanwhile.
+ * Adds the last examination of this node's data files to the report. Leaves out
+ * a result from before the server's last stop, because the files may have been
+ * replaced meanwhile.
  */
 void
 file_watch_report(const struct database *database, struct report *report)

@@ -28,7 +28,9 @@ struct file_watch {
 	bool is_wanted;
 	struct moment begun_at, ended_at;
 	int64_t took_ms;
-	/* The last request of this node's agent, and the node that it is about.
+	/*
+	 * When this node's agent last asked about the source of a rebuild, and
+	 * which node that source is.
 	 */
 	struct moment asked_at;
 	uint32_t asked_for;

@@ -69,8 +69,9 @@ own_defect_read(struct database *database, struct moment now)
 	database->keeper->io->defect_file_read(
 	    database->keeper->run_directory, database->name, &file);
 	/*
-	 * Discard the defects of a stopped database, except a failed start,
-	 * because no monitor updates them.
+	 * Discard the defects (reasons why the node could not serve) of a
+	 * stopped database, except a failed start, because no monitor updates
+	 * them.
 	 */
 	if (!database->is_registered && file.worst.kind != DEFECT_FAILED)
 		file.worst = (struct defect){ DEFECT_NONE, "" };

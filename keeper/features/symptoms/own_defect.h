@@ -21,7 +21,10 @@ struct own_defect {
 	bool had_it_as_standby;
 	/* Since when the quorum device is silent; 0: it is not. */
 	struct moment silent_since;
-	/* The agent's note that the server started with former settings. */
+	/*
+	 * What the agent has stored if it had to start the server with its
+	 * former settings.
+	 */
 	struct fallback fallback;
 	struct moment read_at;
 	pid_t read_for; /* the server's pid at read_at */

@@ -9,12 +9,16 @@
 #include "keeper/keeper.h"
 
 #define JUDGE_MS 1000
-/* The server's log is read when a result has been missing for this long, and
- * then at this interval. */
+/*
+ * The server's log is read when streaming, archiving or logins have failed for
+ * this long, and then at this interval.
+ */
 #define READ_MS  10000
 #define READER_S 5
-/* The search in the server's log begins this long before the result went
- * missing, because the server may have logged the cause earlier. */
+/*
+ * The search in the server's log begins this long before the failure was first
+ * seen, because the server may have logged the cause earlier.
+ */
 #define EARLIER_S 15
 
 static void
@@ -34,8 +38,8 @@ judge_results(struct database *database, struct moment now)
 }
 
 /*
- * Reads the agent's note on why this node does not stream. Skips the note of a
- * stopped database, because no monitor renews it.
+ * Reads the file in which the agent's monitor explains why this node does not
+ * stream. Skips it for a stopped database, because no monitor updates it.
  */
 static void
 read_note(struct database *database)

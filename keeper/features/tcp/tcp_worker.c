@@ -55,7 +55,8 @@ struct tcp_worker {
 
 	struct tcp_transfer outgoing;
 	unsigned char piece[PART_CODE_MAX];
-	size_t npiece; /* length of piece; 0: Corosync has accepted it */
+	/* Length of the member "piece"; 0: Corosync has accepted it. */
+	size_t npiece;
 	/* Corosync has not delivered the piece back to this worker yet. */
 	bool is_in_flight;
 
@@ -68,7 +69,10 @@ struct tcp_worker {
 	struct moment warned_at;
 };
 
-/* Writes a list's file, and updates the warning. */
+/*
+ * Writes the list of connections to one virtual IP to its file. Sets the
+ * worker's warning if that fails or the list is incomplete.
+ */
 static void
 store_list(struct tcp_worker *worker, const struct tcp_list *list,
     const struct tcp_transfer *packet)

@@ -186,8 +186,9 @@ has_addition(const char *cause)
 }
 
 /*
- * The addition follows a semicolon, because keepers of all GaussHA versions
- * accept a known entry whose cause was extended in that way.
+ * The text that is appended to the cause begins with a semicolon, because
+ * keepers of all GaussHA versions accept a known history entry whose cause was
+ * extended in that way.
  */
 bool
 decide_cause_addition(const struct history *history, const char *node,

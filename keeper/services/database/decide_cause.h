@@ -22,7 +22,8 @@
  */
 enum ending_kind {
 	/*
-	 * The node has never served, or its GaussHA version reports no ending.
+	 * The node has never served, or its GaussHA version does not report
+	 * what ended its service.
 	 */
 	ENDING_UNKNOWN,
 	ENDING_NONE,    /* the node still serves or streams */
@@ -31,9 +32,9 @@ enum ending_kind {
 	ENDING_HUNG,    /* the server did not answer */
 	ENDING_RESET,   /* the node has rebooted without stopping the server */
 	ENDING_CUT_OFF, /* Corosync had no quorum */
-	ENDING_NO_VIEW, /* a quorum, but too few keepers answered */
-	ENDING_STALLED, /* the keeper got no CPU for longer than the tolerance
-			 */
+	ENDING_NO_VIEW, /* Corosync had quorum, but too few keepers answered */
+	/* The keeper got no CPU for longer than the cluster tolerates. */
+	ENDING_STALLED,
 	ENDING_COROSYNC,
 	ENDING_KEEPER, /* the keeper's process has ended */
 	ENDING_FENCED,
@@ -58,15 +59,17 @@ struct ending_facts {
 };
 
 /*
- * Returns the node's new ending, given the previous one. The first failure is
- * kept, because later ones are its consequences.
+ * Returns the event that has ended this node's service, given the previous
+ * result in "before". The first failure is kept, because later ones are its
+ * consequences.
  */
 struct ending decide_ending(
     struct ending before, const struct ending_facts *facts);
 
 /*
- * Returns the ending for a keeper that has just started. `stored` is the ending
- * that the previous keeper process has stored.
+ * Returns the event that last ended this node's service, for a keeper that has
+ * just started. `stored` is the event that the previous keeper process has
+ * stored.
  */
 struct ending decide_ending_at_start(struct ending stored, bool has_booted);
 
@@ -89,8 +92,10 @@ struct cause_facts {
 	enum departure departure;
 	/* This keeper has seen a primary since its start. */
 	bool has_seen_primary;
-	/* The ending that all other nodes with a database report, or
-	 * ENDING_UNKNOWN if they differ. */
+	/*
+	 * The event that ended the service of all other nodes with a database,
+	 * or ENDING_UNKNOWN if they report different ones.
+	 */
 	enum ending_kind others;
 
 	/*

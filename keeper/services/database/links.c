@@ -92,8 +92,9 @@ links_stop(struct keeper *keeper)
 }
 
 /*
- * The roster need not be compared: clock_s changes every second, so the order
- * is sent again soon anyway, with the new roster.
+ * Returns true if the link worker would get the same state from both. The
+ * nodes' identities (the roster) need not be compared: clock_s changes every
+ * second, so the state is sent again soon anyway.
  */
 static bool
 is_same_order(const struct link_order *a, const struct link_order *b)

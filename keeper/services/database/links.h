@@ -30,7 +30,8 @@ struct links {
 	struct lease_direct_message heartbeat;
 	/* A missing node whose data a promotion needs; 0: none. */
 	uint32_t awaited;
-	struct moment awaited_at; /* when a view last lacked that node */
+	/* When a promotion was last seen to need that node. */
+	struct moment awaited_at;
 };
 
 /*
@@ -50,7 +51,8 @@ void links_send_lease(struct keeper *keeper,
 
 /*
  * Passes changes of this node's state to the link worker, and starts a new
- * worker if the old one has ended. electors may be NULL.
+ * worker if the old one has ended. "electors", the nodes that count toward a
+ * majority, may be NULL.
  */
 void links_send_order(struct keeper *keeper, const struct electors *electors);
 

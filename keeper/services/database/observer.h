@@ -21,8 +21,9 @@ struct database;
 struct observer;
 
 /*
- * Surveys (gauss/survey.h) can be requested from all keepers at once, for
- * commands that need the present files and settings of all nodes.
+ * A survey reads the database's settings, disk usage and similar facts
+ * (gauss/survey.h). It can be requested from all keepers at once, for commands
+ * that need the present values of all nodes.
  */
 
 /*
@@ -33,12 +34,13 @@ struct observer;
 void observer_survey_now(struct database *database);
 
 /*
- * Makes all nodes survey their databases. The request travels in this keeper's
- * next report. Has no effect within a second after the last request.
+ * Makes all keepers read their databases' files and settings anew. The request
+ * travels in this keeper's next report. Has no effect within a second after the
+ * last request.
  */
 void observer_request_surveys(struct database *database, struct moment now);
 
-/* Must be called when a survey begins. */
+/* Must be called when a survey of the database's files and settings begins. */
 void observer_note_survey_start(struct observer *observer, struct moment now);
 
 #define OBSERVER_INTERVAL_MS 500
@@ -76,7 +78,10 @@ struct observer {
 	struct moment began_at, observed_at;
 	/* Sessions that may block the standby's replay. */
 	struct readers suspects;
-	/* The last survey, possibly of an earlier postmaster. */
+	/*
+	 * The facts that are read only every few seconds, such as settings and
+	 * disk usage. They may be from an earlier postmaster.
+	 */
 	struct survey survey;
 	char fullest[DISK_USAGE_MOUNT_MAX];
 	struct survey_limits limits; /* read from the present postmaster */
@@ -85,7 +90,8 @@ struct observer {
 	unsigned nrequested;
 	unsigned survey_request; /* number of the last request for surveys */
 	struct moment requested_at;
-	uint32_t readdressed; /* the last DB_WORKER_READDRESS that succeeded */
+	/* The id of the last DB_WORKER_READDRESS request that succeeded. */
+	uint32_t readdressed;
 
 	/*
 	 * has_answered: the present postmaster has answered a query.
@@ -133,8 +139,11 @@ void observer_poll_soon(struct database *database);
 uint32_t observer_ask(struct database *database,
     struct db_worker_request *request, int64_t deadline_ms, struct moment now);
 
-/* Discards the observation that the standby refuses its primary, because an
- * event may have ended the refusal. */
+/*
+ * Discards the observation that the standby has cut its stream from the old
+ * primary for a promotion (its "refusal"), because an event may have let it
+ * stream again.
+ */
 void observer_forget_refusal(struct database *database);
 
 /* Returns true if the server runs and has answered the last observation. */

@@ -47,7 +47,11 @@ struct connection {
 	struct loop_timer retry, again, check_silence;
 
 	struct partition_group members;
-	bool is_excluded[PARTITION_NODES_MAX]; /* by index in members */
+	/*
+	 * Whether each node in "members" is excluded, because it sends no
+	 * messages or unreadable ones.
+	 */
+	bool is_excluded[PARTITION_NODES_MAX];
 	/* The group has changed, and the other modules were not told yet. */
 	bool is_regrouped;
 	struct partition_verdict verdict;
@@ -73,7 +77,7 @@ void connection_expect(struct keeper *keeper, unsigned nvotes);
 
 /*
  * Returns all keepers in the process group, including those that are excluded
- * from views (is_excluded).
+ * because they send no messages or unreadable ones (is_excluded).
  */
 const struct partition_group *connection_members(const struct keeper *keeper);
 

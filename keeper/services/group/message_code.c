@@ -33,9 +33,10 @@ electors_of(const struct message *message)
 }
 
 /*
- * A message that lists electors gets another packet kind, so that keepers of
- * older GaussHA versions, which know no electors, drop it. They would otherwise
- * join the view, and count a majority among all nodes.
+ * A message that lists electors (the nodes that count toward a majority) gets
+ * another packet kind, so that keepers of older GaussHA versions, which know no
+ * electors, drop it. They would otherwise take part, and count a majority among
+ * all nodes.
  */
 size_t
 message_code_put_message(unsigned char *buf, size_t size, const char *database,

@@ -52,8 +52,8 @@ struct wire_packet;
 enum message_code_kind {
 	MESSAGE_CODE_REPORT = 16,
 	/*
-	 * A candidate asks all standbys to refuse the old primary, and to
-	 * report their positions.
+	 * A node that is to be promoted asks all standbys to disconnect from
+	 * the old primary, and to report their WAL positions.
 	 */
 	MESSAGE_CODE_REFUSE,
 	/*
@@ -68,7 +68,8 @@ enum message_code_kind {
 	/* The settings of the primary, or a request for them by a node without
 	 * data: settings_exchange.h; since 0.5.0. */
 	MESSAGE_CODE_SETTINGS,
-	MESSAGE_CODE_CLOSE, /* close_order.h; since 0.5.0 */
+	/* An order to set packet filter rules: close_order.h; since 0.5.0. */
+	MESSAGE_CODE_CLOSE,
 	MESSAGE_CODE_ELECTORS = 48,
 };
 

@@ -348,8 +348,8 @@ peers_primary(const struct peers *peers, struct moment now)
 }
 
 /*
- * Measures up to the standby's last report and not up to now, because only a
- * report shows that no WAL has arrived.
+ * Measures the time without WAL up to the standby's last report and not up to
+ * now, because only a report shows that no WAL has arrived.
  */
 bool
 peers_is_cut_off(const struct peers *peers, uint32_t node, struct moment now)

@@ -22,8 +22,8 @@ struct sender;
 enum peers_presence {
 	PEERS_REPORTING, /* its report is current */
 	/*
-	 * Its last report is older than REPORT_OLD_MS, or than the tolerance
-	 * for stalls.
+	 * Its last report is older than REPORT_OLD_MS, or than the longest
+	 * stall that the cluster tolerates.
 	 */
 	PEERS_OLD,
 	PEERS_WAITING, /* a member without a report since the group changed */

@@ -6,7 +6,10 @@
 
 _Static_assert(32 / STATE_BITS >= PARTITION_NODES_MAX, "all nodes fit");
 
-/* Returns the position of the node's bits, or -1 if it is no member. */
+/*
+ * Returns the position of the node's bits in service_state.ports, or -1 if the
+ * node is not in the group.
+ */
 static int
 shift_of(const struct peers *peers, uint32_t node)
 {

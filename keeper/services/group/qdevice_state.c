@@ -74,10 +74,11 @@ qdevice_state_on_group(struct qdevice_state *qdevice_state,
 }
 
 /*
- * Another node acts alone no earlier than a lease and a second after the last
- * acknowledgement of a lease (echo). But its last message may have arrived here
- * late, by the time that corosync needs to form a new ring. So alone_ms is only
- * half of the lease, or half of a pair's limit.
+ * alone_ms is how soon after its last message another node may act without this
+ * one. That node waits for a lease and a second after the last acknowledgement
+ * of a lease. But its last message may have arrived here late, by the time that
+ * corosync needs to form a new ring. So alone_ms is only half of the lease, or
+ * in a cluster of two nodes half of pair.limit_ms.
  */
 void
 qdevice_state_on_lease(
@@ -134,8 +135,11 @@ qdevice_state_on_vote(struct qdevice_state *qdevice_state,
 	bool changed = before != vote->may_act ||
 		       !ring_equal(qdevice_state->vote.ring, vote->ring);
 
-	/* The permission to act remains valid for its ring, even if a restarted
-	 * device does not know about it. */
+	/*
+	 * The device's permission for this partition to act (may_act) stays
+	 * valid within one Corosync ring, even if the device was restarted and
+	 * has forgotten it.
+	 */
 	qdevice_state->vote = *vote;
 	qdevice_state->vote.may_act |= before;
 	qdevice_state->voted_at = now;
@@ -418,7 +422,10 @@ qdevice_state_add_confirmed(
 		sizeof(qdevice_state->confirmed.nodes[0]));
 }
 
-/* How long the device's report of a foreign host stays valid. */
+/*
+ * How long the quorum device's report stays valid that another host answers ARP
+ * requests for a missing node.
+ */
 #define FOREIGN_VALID_MS 3000
 
 void

@@ -28,7 +28,10 @@ struct why;
 struct qdevice_state_node {
 	uint32_t node;
 	bool is_here; /* its keeper is in the process group */
-	/* A message from it has arrived during an active view. */
+	/*
+	 * A message from the node has arrived while the keepers had a majority
+	 * (an active view).
+	 */
 	bool has_received;
 	/* When its last message arrived, if has_received. */
 	struct moment received_at;
@@ -66,7 +69,11 @@ struct qdevice_state {
 	int64_t alone_ms;
 	unsigned nnodes;
 	struct qdevice_state_node nodes[PARTITION_NODES_MAX];
-	uint64_t complete; /* the last view that this process saw active */
+	/*
+	 * The number of the last view (agreed majority of keepers) that this
+	 * process saw active.
+	 */
+	uint64_t complete;
 	struct qdevice_vote vote;
 	struct moment voted_at; /* when the device last sent its vote */
 	struct qdevice_confirmed confirmed;

@@ -18,7 +18,8 @@
 
 /* Flags that share one number in the notice. A reader ignores unknown ones. */
 enum { IS_LEAVING = 1, IS_TAKING_OVER = 2, IS_PAUSED = 4, IS_UNCONFIRMED = 8 };
-enum { ALL_VERIFY = 1 }; /* the flags of format 2 */
+/* The flags in the tokens that the notice's format 2 has added. */
+enum { ALL_VERIFY = 1 };
 
 uint32_t
 region_notice_hash(const char *application_name)
@@ -203,9 +204,9 @@ region_notice_get(const char *text, struct region_notice *ret_notice)
 
 #define QUESTION_MS 1000
 /*
- * How long a reader accepts a notice that repeats its nonce. A keeper whose own
- * reads time out posts its notice only every 2 s, and needs two posts to repeat
- * a nonce.
+ * How long after choosing a nonce a keeper accepts the other region's notice
+ * that repeats it. A keeper of that region whose own reads time out posts its
+ * notice only every 2 s, and needs two posts to repeat a nonce.
  */
 #define ANSWER_MS 10000
 

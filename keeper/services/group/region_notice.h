@@ -20,8 +20,8 @@
 #include "lib/why.h"
 
 /*
- * The most readers that a notice can have: all hosts but those of its own
- * region, which has at least two.
+ * The most keepers that can read a region's notice: all hosts but those of the
+ * notice's own region, which has at least two.
  */
 #define REGION_ANSWERS_MAX (REGIONS_HOSTS_MAX - 2)
 
@@ -59,7 +59,8 @@ struct region_notice {
 	 */
 	char head[REPORT_NAME_MAX], head_host[REPORT_NAME_MAX];
 	bool head_streams;
-	struct position position; /* of the head */
+	/* The WAL position of the node named in "head". */
+	struct position position;
 	/* region_notice_hash() of each node's application_name. */
 	unsigned nnames;
 	uint32_t names[REGIONS_HOSTS_MAX];
@@ -69,9 +70,16 @@ struct region_notice {
 	enum access_proof filter;
 	bool all_verify; /* each of its nodes has verified a signed notice */
 	struct region_answers answers;
-	/* wal_limit_least_capacity_mb(); 0: not known. */
+	/*
+	 * The smallest space for WAL among the region's streaming standbys; 0:
+	 * not known.
+	 */
 	uint32_t capacity_mb;
-	uint64_t loss_term; /* decide_content_last_loss() */
+	/*
+	 * The term of the region's last promotion that may have lost commits
+	 * (decide_content_last_loss()).
+	 */
+	uint64_t loss_term;
 	uint32_t loss_id;
 };
 
@@ -136,8 +144,10 @@ bool region_signature_key(
 bool region_signature_add(char text[WHY_MAX], const uint8_t key[SHA256_BYTES],
     const char *host, unsigned port);
 
-/* Verifies the signature at the end of a notice that was read from the server
- * at host and port. If key is NULL, every signature is wrong. */
+/*
+ * Verifies the signature at the end of a notice that was read from the server
+ * at the given host and port. If "key" is NULL, every signature is wrong.
+ */
 enum region_signature region_signature_check(
     const char *text, const uint8_t *key, const char *host, unsigned port);
 

@@ -38,7 +38,10 @@ struct promotion_obstacles {
 	 * promotion.
 	 */
 	char refusal[160];
-	/* Why the keeper has not granted the agent's promotion yet. */
+	/*
+	 * Why the keeper has not yet allowed the promotion that the agent
+	 * requests.
+	 */
 	char request[384];
 };
 
@@ -77,7 +80,11 @@ enum wait_cause {
 	WAIT_NOT_ALLOWED,
 	WAIT_TOO_FEW, /* too few synchronous standbys stream */
 	WAIT_FLUSH,   /* enough stream, but they do not confirm the WAL */
-	WAIT_REPLAY,  /* synchronous_commit=remote_apply */
+	/*
+	 * Commits wait for the standbys' replay, because
+	 * synchronous_commit=remote_apply.
+	 */
+	WAIT_REPLAY,
 };
 
 enum port_kind { PORT_CLIENTS, PORT_REPLICATION, PORT_KINDS };
@@ -136,9 +143,9 @@ struct report_sender {
 };
 
 /*
- * How many of the candidates' requests to refuse the old primary this node had
- * processed in the given view, successfully or not, before it observed the
- * state in its report.
+ * How many requests to disconnect from the old primary this node had processed,
+ * successfully or not, before it observed the state in its report. The count
+ * applies to the view (the keepers' membership) with the number "view".
  */
 struct report_heeded {
 	uint64_t view;
@@ -159,7 +166,8 @@ struct report_drain {
  */
 struct symptoms {
 	struct login_result login;
-	uint32_t commit_ms; /* commit_pace.slow_ms */
+	/* The least duration of the last slow commit; 0: commits are fast. */
+	uint32_t commit_ms;
 	struct monitor_note note;
 	unsigned log_subject; /* enum log_subject */
 	char log_line[LOG_EXCERPT_MAX];
@@ -242,7 +250,8 @@ struct report {
 	uint64_t term;  /* the highest term in the database */
 	struct lsn lsn; /* 0: not known */
 	bool receiving, replayed_all;
-	char upstream[REPORT_NAME_MAX]; /* "" for none */
+	/* The server that this standby streams from; "" for none. */
+	char upstream[REPORT_NAME_MAX];
 	/*
 	 * The address from which standbys would stream if this node were the
 	 * primary; "" if unknown.
@@ -259,7 +268,10 @@ struct report {
 	 */
 	bool refusing;
 	struct report_heeded heeded;
-	/* The node has a grant that may still make it primary. */
+	/*
+	 * The keepers have allowed this node's promotion, and it may still
+	 * become primary.
+	 */
 	bool has_grant;
 	unsigned nsenders; /* of a primary */
 	struct report_sender senders[REPORT_SENDERS_MAX];
@@ -270,18 +282,24 @@ struct report {
 	 */
 	bool has_more;
 	unsigned preferences; /* enum preference */
-	unsigned task;        /* enum request_task that is about to begin */
-	int64_t began;        /* start of its server, in microseconds */
+	/* The restart or rebuild (enum request_task) that is about to begin. */
+	unsigned task;
+	int64_t began; /* start of its server, in microseconds */
 	struct survey survey;
-	bool knows_electors; /* since 0.4.0: electors.h */
+	/*
+	 * The keeper supports a list of the nodes that count toward a majority
+	 * (electors.h); since 0.4.0.
+	 */
+	bool knows_electors;
 	/*
 	 * Committed rows may not be visible on this server yet: hot_standby.h;
 	 * since 0.4.2.
 	 */
 	bool is_inconsistent;
 	/*
-	 * When this number changes to a value other than 0, all keepers survey
-	 * their databases at once (gauss/survey.h); since 0.5.0.
+	 * When this number changes to a value other than 0, all keepers read
+	 * their databases' files and settings at once (gauss/survey.h); since
+	 * 0.5.0.
 	 */
 	unsigned survey_request;
 	struct access_state access; /* since 0.5.0 */
@@ -292,28 +310,37 @@ struct report {
 	 * read lsn. Since 0.5.0.
 	 */
 	uint32_t max_lag_bytes, lsn_age_ms;
-	unsigned region; /* since 0.5.0: enum report_region */
+	/*
+	 * This node's part in a pair of regions, as bits of enum report_region;
+	 * since 0.5.0.
+	 */
+	unsigned region;
 	/*
 	 * The position up to which this node's WAL is known to be acknowledged:
 	 * own_data.h. This and the next fields exist since 0.6.0.
 	 */
 	struct lsn acknowledged;
-	/* enum content, if the rebuild of the data is held back; else 0. */
+	/*
+	 * If the agent is holding back a rebuild of the data, the reason (enum
+	 * content); otherwise 0.
+	 */
 	unsigned held;
 	struct lost_wal lost;
 	bool ran_alone;
 	struct service_state service;
 	struct promotion_obstacles obstacles;
 	struct defect defect; /* why this node could not serve */
-	/* The mount that survey.used_percent describes. */
+	/* The mount point of the disk whose usage is in survey.used_percent. */
 	char fullest[DISK_USAGE_MOUNT_MAX];
 	struct survey_limits limits; /* since 0.7.0 */
 	struct fallback fallback;
 	struct lsn replayed; /* of a standby; 0: not known */
-	unsigned ending;     /* enum ending_kind */
+	/* What last ended this node's service (enum ending_kind). */
+	unsigned ending;
 	struct symptoms symptoms;
 	struct report_trouble trouble; /* since 0.8.0 */
-	bool examines_files;           /* since 0.8.0: file_watch.h */
+	/* The keeper examines its data files (file_watch.h); since 0.8.0. */
+	bool examines_files;
 	struct examined_files files;
 	/* The node from which this standby is about to be rebuilt. */
 	uint32_t wanted_source;
@@ -351,7 +378,8 @@ const char *report_watchdog_text(enum watchdog_state guard);
 const char *report_access_text(unsigned rules);
 
 /*
- * Returns the reporting node's id, together with the incarnation of its data.
+ * Returns the reporting node's id, together with the id (incarnation) of its
+ * data.
  */
 struct member report_data(const struct report *report);
 

@@ -237,8 +237,9 @@ static const struct field last_fields[] = {
 };
 
 /*
- * A report has the fingerprints of at least this many settings, as in GaussHA
- * versions before 0.5.0. Further ones are sent if they are known.
+ * A report has the fingerprints (values for comparing the nodes) of at least
+ * this many settings, as in GaussHA versions before 0.5.0. Further ones are
+ * sent if they are known.
  */
 #define SETTINGS_LEAST 10
 

@@ -50,7 +50,11 @@ struct replay_sample {
 };
 
 struct replay_progress {
-	struct lsn replayed, end; /* the last ones that were reported */
+	/*
+	 * The standby's replay position and the end of its WAL, as last
+	 * reported.
+	 */
+	struct lsn replayed, end;
 	/*
 	 * When replay last advanced, had nothing to do, or was paused or
 	 * blocked; and the end of the WAL at that time.
@@ -68,7 +72,8 @@ struct replay_progress {
 	/*
 	 * The estimated time to replay the received WAL if that is a second or
 	 * more (the standby is "late"), otherwise 0. It stays above 0 for some
-	 * seconds afterwards, so that rules and promotion scores change rarely.
+	 * seconds afterwards, so that the synchronous standbys and the
+	 * promotion scores change rarely.
 	 */
 	int64_t delay_ms;
 	/* Replay has WAL to work on, and has advanced recently. */

@@ -135,8 +135,9 @@ check_answer(struct db_worker_answer *answer, size_t size)
 	    answer->outcome > DB_WORKER_FAILED || answer->pid < 0)
 		return false;
 	/*
-	 * An answer without a survey, or from a worker of an older GaussHA
-	 * version, is shorter: set the rest to zero.
+	 * An answer is shorter if it lacks the member "survey" and those after
+	 * it, or comes from a worker of an older GaussHA version: set the rest
+	 * to zero.
 	 */
 	memset((char *)answer + size, 0, sizeof(*answer) - size);
 	UNTRUSTED_END_TEXT(answer->why.text);

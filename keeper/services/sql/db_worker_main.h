@@ -10,7 +10,11 @@ struct db_worker_exec {
 	struct worker_exec_instance instance;
 	char node[DB_WORKER_NODE_MAX];
 	pid_t parent;
-	unsigned nsilent; /* instance.nsilent; not sent by a keeper of 0.1.0 */
+	/*
+	 * The number of queries in a row that the server did not answer. A
+	 * keeper of GaussHA 0.1.0 does not send it.
+	 */
+	unsigned nsilent;
 };
 
 #define DB_WORKER_EXEC_LEAST offsetof(struct db_worker_exec, nsilent)

@@ -64,9 +64,15 @@ enum db_worker_operation {
 	 * That takes half a second or more, at most request->probe_ms.
 	 */
 	DB_WORKER_NAME,
-	DB_WORKER_REPAIR, /* corrects the sync_settings that need no restart */
-	DB_WORKER_RENEW,  /* gives the data a new incarnation */
-	DB_WORKER_RAISE_TERM,    /* gives a running primary request->term */
+	/*
+	 * Corrects the settings for synchronous commits (sync_settings) that
+	 * need no restart.
+	 */
+	DB_WORKER_REPAIR,
+	/* Gives the data directory's content a new id (incarnation). */
+	DB_WORKER_RENEW,
+	/* Raises the term of a running primary to request->term. */
+	DB_WORKER_RAISE_TERM,
 	DB_WORKER_STOP_WRITES,   /* default_transaction_read_only := on */
 	DB_WORKER_RESUME_WRITES, /* default_transaction_read_only := off */
 	/*
@@ -78,10 +84,17 @@ enum db_worker_operation {
 	DB_WORKER_ARCHIVE,
 	DB_WORKER_LIMIT_WAL, /* sets max_size_for_xlog_prune */
 	DB_WORKER_DROP_SLOT, /* drops the unused physical slot request->names */
-	DB_WORKER_DRAIN,     /* stops new writes, counts older transactions */
+	/*
+	 * Before a switchover: stops new writes, and counts the transactions
+	 * that began earlier.
+	 */
+	DB_WORKER_DRAIN,
 	DB_WORKER_END_DRAIN,
 	DB_WORKER_LIFT_CASCADE, /* makes a cascade standby an ordinary one */
-	/* This and the next two: see operation_region.c. */
+	/*
+	 * These three let the other region's nodes connect, post this region's
+	 * status for them, and read theirs: operation_region.c.
+	 */
 	DB_WORKER_REGION_ADMIT,
 	DB_WORKER_REGION_POST,
 	DB_WORKER_REGION_READ,
@@ -112,13 +125,19 @@ struct db_worker_request {
 	 */
 	bool from_nothing;
 	char host[DB_WORKER_HOST_MAX]; /* FOLLOW: replconninfo's remotehost */
-	/* DB_WORKER_OBSERVE: also make a survey (gauss/survey.h). */
+	/*
+	 * For DB_WORKER_OBSERVE: also read the facts that are needed only every
+	 * few seconds, such as disk usage and settings that wait for a restart
+	 * (gauss/survey.h).
+	 */
 	bool survey;
 	unsigned port; /* DB_WORKER_FOLLOW: that host's replication port */
 	union {
-		uint64_t term;     /* RAISE_TERM */
-		uint64_t position; /* ARCHIVE */
-		uint64_t limit_kb; /* LIMIT_WAL */
+		uint64_t term; /* DB_WORKER_RAISE_TERM: the new term */
+		/* DB_WORKER_ARCHIVE: the WAL position from which to archive. */
+		uint64_t position;
+		/* DB_WORKER_LIMIT_WAL: the new max_size_for_xlog_prune. */
+		uint64_t limit_kb;
 		/*
 		 * DB_WORKER_NAME: the time limit for the test commit; 0:
 		 * default.
@@ -130,7 +149,11 @@ struct db_worker_request {
 		 * but 0 requests the nonces of the notice's readers.
 		 */
 		uint64_t question;
-		struct { /* REGION_ADMIT */
+		/*
+		 * Options of DB_WORKER_REGION_ADMIT; operation_region_admit()
+		 * explains them.
+		 */
+		struct {
 			bool adds_nodes, withholds, lacks_rules;
 		};
 	};
@@ -152,10 +175,11 @@ struct db_worker_observation {
 	 */
 	enum following following;
 	/*
-	 * The worker has proven in this run of the server that the standby
-	 * refuses its primary, and it still does, so its WAL position is final.
-	 * False after a restart of the worker or the server, although the
-	 * server still refuses: send DB_WORKER_REFUSE again.
+	 * The worker has proven in this run of the server that the standby has
+	 * cut its stream and follows no primary, and that still holds, so its
+	 * WAL position is final. False after a restart of the worker or the
+	 * server, although the standby still follows no primary: send
+	 * DB_WORKER_REFUSE again.
 	 */
 	bool is_refusing;
 	/* Includes synchronous_standby_names. */
@@ -208,8 +232,8 @@ struct db_worker_answer {
 	int64_t since;
 	union {
 		/*
-		 * NAME with prove: the WAL position written after the reload
-		 * (decide_sync_names.h)
+		 * For DB_WORKER_NAME with request->prove: the position of WAL
+		 * that was written after the reload (decide_sync_names.h).
 		 */
 		struct lsn mark;
 		/* A standby's replay position; since 0.7.0. */
@@ -220,8 +244,9 @@ struct db_worker_answer {
 	 * standby. For DB_WORKER_OBSERVE: a login on the primary hangs.
 	 */
 	bool probe_waited;
-	bool has_resumed;     /* REFUSE, FOLLOW: a paused replay was resumed */
-	uint64_t incarnation; /* DB_WORKER_RENEW */
+	bool has_resumed; /* REFUSE, FOLLOW: a paused replay was resumed */
+	/* DB_WORKER_RENEW: the new id of the data directory's content. */
+	uint64_t incarnation;
 	/*
 	 * For DB_WORKER_FIND. pid is the postmaster's, or 0 if there is none or
 	 * it has shut down. is_building: the data is being built, or is
@@ -230,23 +255,34 @@ struct db_worker_answer {
 	pid_t pid;
 	bool is_building;
 	int percent;
-	struct survey survey; /* OBSERVE, if requested */
+	/*
+	 * For DB_WORKER_OBSERVE with request->survey: disk usage, settings and
+	 * other facts that are read only every few seconds.
+	 */
+	struct survey survey;
 	/* DB_WORKER_DRAIN: running transactions that began before `since`. */
 	int64_t ntransactions;
-	/* The other region's notice, or the nonces of our notice's readers. */
+	/*
+	 * For DB_WORKER_REGION_READ: the other region's notice (status
+	 * message). For DB_WORKER_REGION_POST: the nonces of the keepers that
+	 * read this region's notice.
+	 */
 	char notice[WHY_MAX];
 	/*
 	 * Since 0.6.0: sessions whose queries block replay, and the sessions
 	 * that this operation has ended for that reason.
 	 */
 	struct readers suspects, ended;
-	/* With a survey: the mount point of the fullest disk. */
+	/* With request->survey: the mount point of the fullest disk. */
 	char fullest[DISK_USAGE_MOUNT_MAX];
 	struct survey_limits limits;  /* with a survey; since 0.7.0 */
 	struct unread_clients unread; /* since 0.7.0 */
-	struct login_result login;    /* OBSERVE; since 0.7.0 */
-	/* OBSERVE with prove: the beginning of the last login that got a reply.
-	 * Since 0.8.0. */
+	/* DB_WORKER_OBSERVE: the result of the last test login; since 0.7.0. */
+	struct login_result login;
+	/*
+	 * For DB_WORKER_OBSERVE with request->prove: when the last test login
+	 * began that got a reply. Since 0.8.0.
+	 */
 	struct moment logged_in_at;
 };
 

@@ -20,8 +20,8 @@ struct operation_context {
 	struct session *session; /* NULL: none is open */
 	int64_t run;             /* start time of the connected server */
 	/*
-	 * The value of `run` when the standby was proven to refuse its primary;
-	 * 0: there is no such proof.
+	 * The value of `run` when the standby was proven to have cut its stream
+	 * and to follow no primary; 0: there is no such proof.
 	 */
 	int64_t refused_run;
 	/*

@@ -37,8 +37,11 @@ operation_find(struct operation_context *context,
 	return true;
 }
 
-/* Reads which server the standby follows. The result is FOLLOWING_UNKNOWN if
- * replconninfo1 has a form that the server's function cannot parse. */
+/*
+ * Reads which server the standby follows; returns false only if the session has
+ * broken. If openGauss's read_disable_conn_file() fails, as it does for some
+ * forms of replconninfo1, seen->following is FOLLOWING_UNKNOWN.
+ */
 static bool
 observe_upstream(struct operation_context *context, struct moment deadline,
     struct db_worker_observation *seen, struct why *why)
@@ -97,10 +100,10 @@ observe_server(struct operation_context *context,
 }
 
 /*
- * Tests whether logins work. On a primary a test begins only together with a
- * survey, which is never made during a promotion or another operation. Replay
- * may delay a standby's logins for long, so a standby is tested only on
- * request.
+ * Tests whether logins work. On a primary a test begins only with
+ * request->survey, which the keeper sets every few seconds but never during a
+ * promotion or another operation. Replay may delay a standby's logins for long,
+ * so a standby is tested only with request->prove.
  */
 static void
 observe_logins(struct operation_context *context,

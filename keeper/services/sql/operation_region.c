@@ -15,9 +15,9 @@
 #include "lib/text.h"
 
 /*
- * The session in which the other region's notices are read. It is connected to
- * a server of the other region, or to this node's own server if remote_address
- * is empty.
+ * The session in which the other region's notices (status messages) are read.
+ * It is connected to a server of the other region, or to this node's own server
+ * if remote_address is empty.
  */
 static struct session *remote;
 static struct peer_address remote_address;

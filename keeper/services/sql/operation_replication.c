@@ -33,8 +33,9 @@ is_standby(
 }
 
 /*
- * Returns true if the standby was proven to refuse its primary and still does.
- * The proof lasts until the server is told to follow a primary, or exits.
+ * Returns true if the standby was proven to have cut its stream and to follow
+ * no primary, and that still holds. The proof lasts until the server is told to
+ * follow a primary, or exits.
  */
 static bool
 refuses_already(struct operation_context *context,
@@ -47,8 +48,8 @@ refuses_already(struct operation_context *context,
 }
 
 /*
- * Reads the standby's WAL position only after its refusal of the primary was
- * proven, because the position is final only then.
+ * Makes the standby cut its stream and follow no primary. Reads its WAL
+ * position only after that was proven, because the position is final only then.
  */
 bool
 operation_refuse(struct operation_context *context,
@@ -84,7 +85,8 @@ operation_refuse(struct operation_context *context,
 /*
  * Ends the sessions whose queries block replay, because a standby connects only
  * after it has replayed all its WAL. The new primary's commits may need this
- * standby even if the promotion did not need its refusal.
+ * standby even if the promotion did not wait for it to disconnect from the old
+ * primary.
  */
 static void
 unblock_replay(struct operation_context *context, struct moment deadline)

@@ -193,8 +193,8 @@ operation_name(struct operation_context *context,
 }
 
 /*
- * Reads the settings before it repairs them, because the keeper's observation
- * may be half a second old.
+ * Corrects the settings for synchronous commits. Reads them again first,
+ * because the keeper's observation may be half a second old.
  */
 bool
 operation_repair(struct operation_context *context,
@@ -224,9 +224,11 @@ is_set(struct operation_context *context, struct moment deadline,
 	       strcmp(shown, value) == 0;
 }
 
-/* Reloads until the server shows the value, because a server that cannot lock
- * its settings at that moment ignores a reload. No session may stay
- * read-only by mistake. */
+/*
+ * Repeats the reload until the server shows the new
+ * default_transaction_read_only, because a server that cannot lock its settings
+ * at that moment ignores a reload. No session may stay read-only by mistake.
+ */
 static bool
 reload_until_shown(struct operation_context *context, struct moment deadline,
     const char *value, struct why *why)

@@ -72,10 +72,11 @@ struct promotion_entry {
 	/* The previous primary's node; "" for the first promotion. */
 	char from[HISTORY_NAME_MAX];
 	char to[HISTORY_NAME_MAX];
-	/* A text for people; the code reads `details` instead. */
+	/* The cause as a text for people; the code reads `details` instead. */
 	char cause[HISTORY_CAUSE_MAX];
 	struct promotion_details details;
-	struct lsn lsn;       /* end of the new primary's WAL at its grant */
+	/* End of the new primary's WAL when its promotion was allowed. */
+	struct lsn lsn;
 	unsigned duration_ms; /* time without a primary that accepts commits */
 	/* This node knows that the metadatabase has this entry. */
 	bool is_exported;

@@ -14,9 +14,9 @@ struct wire_in;
 struct wire_out;
 
 /*
- * These two leave out record.electors. If a record lists electors, the caller
- * encodes them after the record, in a kind of packet that GaussHA versions
- * before 0.4.0 do not know.
+ * These two leave out record.electors, the nodes that count toward a majority.
+ * If a record lists them, the caller encodes them after the record, in a kind
+ * of packet that GaussHA versions before 0.4.0 do not know.
  */
 void record_code_put(struct wire_out *out, const struct record *record);
 void record_code_get(struct wire_in *in, struct record *ret_record);

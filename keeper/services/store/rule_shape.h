@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * rule_shape.h - tests whether a rule (rule.h) is well formed.
+ * rule_shape.h - tests whether a rule of synchronous standbys (rule.h) is well
+ * formed.
  */
 #ifndef KEEPER_SERVICES_STORE_RULE_SHAPE_H
 #define KEEPER_SERVICES_STORE_RULE_SHAPE_H
@@ -9,8 +10,11 @@
 
 struct rule;
 
-/* True if each group has 0 < k <= members, members are in ascending order, all
- * incarnations are known and the owner is in no group. */
+/*
+ * True if each group of synchronous standbys requires at least one and at most
+ * all of its members, the members are in ascending order, the id of each one's
+ * data (incarnation) is known, and the primary (rule->owner) is in no group.
+ */
 bool rule_is_sound(const struct rule *rule);
 
 #endif

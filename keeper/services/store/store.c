@@ -48,7 +48,10 @@ store_put_state(unsigned char *buf, size_t size, const char *database,
 	return wire_end(&out);
 }
 
-/* Checks the database's name, because the file may be a copy of another one. */
+/*
+ * Returns true if the file is a valid packet of this kind for this database.
+ * The name is checked because the file may be a copy of another database's.
+ */
 static bool
 open_packet(const void *bytes, size_t nbytes, enum file_kind kind,
     const char *database, struct wire_packet *ret_packet)

@@ -74,9 +74,8 @@ void store_watermark_file(const char *database, char ret_name[STORE_NAME_MAX]);
 void store_exported_file(const char *database, char ret_name[STORE_NAME_MAX]);
 
 /*
- * Waits until the file is synced. Needs no free disk space (own_files.h).
- * If it returns false, why has the reason and the file may have its old
- * contents.
+ * Waits until the file is synced. Needs no free disk space (own_files.h). If it
+ * returns false, *why has the reason and the file may have its old contents.
  */
 bool store_write(const char *directory, const char *name, const void *bytes,
     size_t nbytes, struct why *why);
@@ -95,9 +94,11 @@ enum store_found {
 	STORE_BROKEN,
 };
 
-/* Reads a whole file into buf. The caller checks the contents, and calls
- * store_set_aside() if they are invalid: that renames the file, sets why and
- * returns STORE_BROKEN. */
+/*
+ * Reads a whole file into buf. The caller checks the contents, and calls
+ * store_set_aside() if they are invalid: that renames the file, sets *why and
+ * returns STORE_BROKEN.
+ */
 enum store_found store_read(const char *directory, const char *name,
     unsigned char buf[STORE_BYTES_MAX], size_t *ret_n, struct why *why);
 enum store_found store_set_aside(

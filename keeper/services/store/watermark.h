@@ -4,11 +4,11 @@
  * acknowledged commits.
  *
  * The record protects commits only while the nodes keep what they have stored.
- * A node that was set back to a snapshot breaks that, and no other node can
- * detect it. So each node stores its own watermark, and after an absence
- * compares the watermark with the position at which the next primary began. The
- * watermark is a lower bound: it follows the standbys' replay, and is stored at
- * most once a second. A plain value.
+ * A node that was restored to an earlier state of its disk breaks that, and no
+ * other node can detect it. So each node stores its own watermark, and after an
+ * absence compares the watermark with the position at which the next primary
+ * began. The watermark is a lower bound: it follows the standbys' replay, and
+ * is stored at most once a second. A plain value.
  */
 #ifndef KEEPER_SERVICES_STORE_WATERMARK_H
 #define KEEPER_SERVICES_STORE_WATERMARK_H
@@ -17,7 +17,10 @@
 
 /* Acknowledged WAL that this node had and the primary lacks. */
 struct lost_wal {
-	/* from is 0 if unknown; to is 0 if nothing is lost. */
+	/*
+	 * The range of that WAL. "from" is 0 if unknown; "to" is 0 if nothing
+	 * is lost.
+	 */
 	struct lsn from, to;
 	/* A forced promotion or max_lag_bytes has allowed the loss. */
 	bool was_allowed;
@@ -25,7 +28,7 @@ struct lost_wal {
 
 struct watermark {
 	/*
-	 * The incarnation of the data that last served as a primary, or
+	 * The id (incarnation) of the data that last served as a primary, or
 	 * followed one, on this node; 0: none.
 	 */
 	uint64_t incarnation;
@@ -34,8 +37,8 @@ struct watermark {
 	char primary[HISTORY_NAME_MAX];
 	struct lsn lsn; /* 0: not known */
 	/*
-	 * After this watermark was noted, the server ran in a way that let it
-	 * acknowledge commits without a grant.
+	 * After this position was stored, the server ran in a way that let it
+	 * acknowledge commits without the keepers' permission.
 	 */
 	bool wrote_alone;
 	/*
@@ -44,7 +47,10 @@ struct watermark {
 	 * lost commits.
 	 */
 	uint32_t other_loss_id;
-	/* Remembered as long as this node keeps a copy of its old data. */
+	/*
+	 * Acknowledged WAL that the primary lacks. It is remembered as long as
+	 * this node keeps a copy of its old data.
+	 */
 	struct lost_wal lost;
 	uint32_t cluster; /* the cluster that granted the term; 0: not known */
 };
