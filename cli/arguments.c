@@ -170,7 +170,8 @@ parse_archive_within(struct arguments *arguments, const char *value)
 static const struct argument_row {
 	struct option_text text;
 	const char *wanted; /* valid values, for the error message */
-	size_t offset;      /* where struct arguments has the value */
+	/* Offset of the option's value in struct arguments. */
+	size_t offset;
 	/* Validates and stores the value; NULL if any text is valid. */
 	bool (*parse)(struct arguments *arguments, const char *value);
 } rows[OPTIONS_COUNT] = {

@@ -81,8 +81,8 @@ _Static_assert(OPTIONS_COUNT <= 64, "each option needs a bit of a uint64_t");
 
 struct arguments {
 	/*
-	 * The first operand. It is "" if not given, like the texts below unless
-	 * noted.
+	 * The first operand. It is "" if not given, and so are the strings
+	 * below unless their comment says otherwise.
 	 */
 	const char *operand;
 	const char *second; /* the second operand */
@@ -95,7 +95,7 @@ struct arguments {
 	bool json, watch, yes, apply, commit, undo, dry_run;
 	const char *to, *force; /* names of nodes */
 	const char *on;         /* "primary", "standby" or "any" */
-	const char *gateway;    /* addresses */
+	const char *gateway;    /* the gateways' IP addresses */
 	const char *relay;
 	const char *color;  /* "auto" if not given */
 	const char *output; /* path of a file */
@@ -105,13 +105,15 @@ struct arguments {
 	/* Names of nodes; --from may also name a GaussHA version. */
 	const char *node, *from;
 	const char *database;
-	const char *addr;                              /* addresses */
+	/* The IP addresses of a node. */
+	const char *addr;
 	const char *password_file, *datadir, *archive; /* paths */
-	unsigned port;                                 /* of a new database */
+	/* The port of a new database. */
+	unsigned port;
 	const char *sha256;   /* checksum of --archive, in hexadecimal */
-	unsigned tolerance_s; /* 0 if not given */
+	unsigned tolerance_s; /* seconds of --tolerate; 0 if not given */
 	unsigned timeout_s;
-	unsigned wait_s;                 /* 0 if not given */
+	unsigned wait_s;                 /* seconds of --wait; 0 if not given */
 	const char *since, *begin, *end; /* times as in time_span.h, or NULL */
 	bool trial;
 	const char *backups; /* a path; NULL if not given */

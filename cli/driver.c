@@ -14,7 +14,10 @@
 
 #define POLL_MS 500
 #define DRY_RUN "Nothing was changed, because of --dry-run."
-/* How many times in a row an act may run without effect. */
+/*
+ * How many times in a row the driver runs the same step of a command before it
+ * gives up, because the step has no effect.
+ */
 #define REPEATS_MAX 3
 
 static bool
@@ -115,21 +118,27 @@ struct drive {
 	const struct arguments *arguments;
 	struct driver_attempt attempt;
 	bool has_facts;
-	bool is_nested;    /* within another command's act */
-	bool has_acted;    /* an act has begun */
+	/* This command runs within a step of another command. */
+	bool is_nested;
+	bool has_acted;    /* act() has been called at least once */
 	bool is_described; /* describe() has run for some step */
-	bool is_confirmed; /* the user has confirmed the next act */
+	bool is_confirmed; /* the user has confirmed the next call of act() */
 	/* The command would apply its plan if --dry-run were not given. */
 	bool is_dry;
 	/* The command has failed midway, and must be repeated. */
 	bool is_halfway;
 	unsigned nrepeats;
-	/* When the last wait began, or the command if it has not waited. */
+	/*
+	 * When the last wait began, or when the command began if it has not
+	 * waited yet.
+	 */
 	struct moment waited_since;
 };
 
-/* True once this process has changed something, even in an earlier driver
- * command, as in gaussha replace. */
+/*
+ * True once this process has changed something, even in an earlier run of the
+ * driver; gaussha replace runs it several times.
+ */
 static bool has_changed;
 
 static const char *
@@ -265,8 +274,8 @@ ask(struct drive *drive, const struct driver_step *step, struct why *why)
 }
 
 /*
- * Updates the stored mark that this command is unfinished (see unfinished.h). A
- * nested command leaves the outer command's mark alone.
+ * Updates the stored record (the "mark") that this command is unfinished (see
+ * unfinished.h). A nested command leaves the outer command's mark alone.
  */
 static void
 note(const struct drive *drive, enum unfinished_event event)

@@ -40,27 +40,33 @@ struct driver_step {
 	/*
 	 * Two numbers that the command chooses to identify the step, such as an
 	 * enum value and a node's index. The driver gives up if decide()
-	 * returns the same act four times in a row. A wait with other numbers
-	 * restarts the timeout.
+	 * returns the same DRIVER_ACT step four times in a row. A DRIVER_WAIT
+	 * step with other numbers than the previous one restarts the timeout.
 	 */
 	unsigned action, target;
 	/*
-	 * If not NULL, these replace the members of the same names in struct
-	 * driver_command for this step, even before the first act. If
-	 * unfinished is "", an error gets no prefix.
+	 * If not NULL, these texts replace "advice" (printed at Ctrl-C) and
+	 * "unfinished" (the prefix of an error) of struct driver_command for
+	 * this step, even before the first call of act(). If "unfinished" is
+	 * "", an error gets no prefix.
 	 */
 	const char *advice, *unfinished;
 	/* If this step fails, the user need not repeat the command. */
 	bool is_harmless;
 
-	/* For DRIVER_ACT. */
-	/* Call describe() before this act, even if it is not the first. */
+	/* The following members apply to a step with the verdict DRIVER_ACT. */
+	/*
+	 * Call describe(), which shows the plan, before this step, even if it
+	 * is not the command's first change.
+	 */
 	bool asks;
-	/* After this act, call decide() without calling observe() first. */
+	/* After this step, call decide() without calling observe() first. */
 	bool keeps_facts;
-	bool is_last; /* the command is done after this act */
+	bool is_last; /* the command is done after this step */
 
-	/* For DRIVER_WAIT. */
+	/*
+	 * The following members apply to a step with the verdict DRIVER_WAIT.
+	 */
 	int64_t timeout_ms; /* 0 means the value of --timeout */
 	/* Progress of the wait; each increase restarts the timeout. */
 	int percent;
@@ -74,11 +80,13 @@ struct driver_step {
 /* What has happened since the command was typed. */
 struct driver_attempt {
 	bool applies; /* false if the plan is only shown, not carried out */
-	bool asks;    /* applies is set, and --yes was not given */
+	bool asks;    /* "applies" is set, and --yes was not given */
 	unsigned nacts;
-	/* The last completed act, or zeros.  decide() uses it to choose the
-	 * next step if an act's effect cannot be observed.  Such an act must be
-	 * repeatable. */
+	/*
+	 * The last step that act() has completed, or zeros. decide() uses it to
+	 * choose the next step if the effect of a step cannot be observed. Such
+	 * a step must be repeatable.
+	 */
 	struct driver_step last;
 	bool has_waited; /* the current wait has timed out */
 };
@@ -95,7 +103,7 @@ struct driver_question {
 	const char *unapplied;
 	/*
 	 * If false, the driver calls observe() and decide() again after the
-	 * user has answered, which may take hours.
+	 * confirmation, because the user may take hours to answer.
 	 */
 	bool keeps_facts;
 };
@@ -110,13 +118,18 @@ struct driver_command {
 	const char *name;
 	/* The error for a user other than root; NULL admits every user. */
 	const char *needs_root;
-	/* The lock is not taken if the plan is only shown. */
+	/*
+	 * Which lock the command needs. No lock is taken if the plan is only
+	 * shown.
+	 */
 	enum cluster_lock_scope lock;
 	/* Progress text during observe(); NULL for the default. */
 	const char *examining;
-	/* Two texts that apply from the first act on.  advice is printed at
-	 * Ctrl-C; NULL means INTERRUPT_RESUME.  unfinished is the prefix of an
-	 * error, or NULL. */
+	/*
+	 * Two texts that apply once act() has been called. "advice" is printed
+	 * at Ctrl-C; NULL means INTERRUPT_RESUME. "unfinished" is the prefix of
+	 * an error message, or NULL.
+	 */
 	const char *advice, *unfinished;
 	/*
 	 * The cluster completes the change even if the command is interrupted.
@@ -128,13 +141,15 @@ struct driver_command {
 	 * NULL. */
 	bool (*observe)(void *state, struct why *why);
 	/*
-	 * Chooses the next step, without side effects. NULL for a command with
-	 * a single act.
+	 * Chooses the next step, without side effects. NULL for a command that
+	 * calls act() only once.
 	 */
 	struct driver_step (*decide)(const void *state,
 	    const struct driver_attempt *attempt, struct why *why);
-	/* Prints the plan and fills in the question, before the first act.  It
-	 * may run checks that change nothing.  May be NULL. */
+	/*
+	 * Prints the plan and fills in the question, before the first call of
+	 * act(). It may run checks that change nothing. May be NULL.
+	 */
 	bool (*describe)(void *state, const struct driver_attempt *attempt,
 	    const struct driver_step *step, struct driver_question *question,
 	    struct why *why);
@@ -142,20 +157,24 @@ struct driver_command {
 	    void *state, const struct driver_step *step, struct why *why);
 };
 
-/* Returns the exit status, after printing any error.  Unless applies is set,
- * the command ends after describe().  Of the arguments, only --yes, --dry-run
- * and --timeout are read. */
+/*
+ * Runs the command, prints any error, and returns the exit status. Unless
+ * "applies" is set, the command ends after describe(). Of the arguments, only
+ * --yes, --dry-run and --timeout are read.
+ */
 int driver_run(const struct driver_command *command, void *state,
     const struct arguments *arguments, bool applies);
 
-/* Like driver_run(), but returns the error.  An act may call it to run another
- * command, which then shares the lock. */
+/*
+ * Like driver_run(), but returns the error instead of printing it. A command's
+ * act() may call it to run another command, which then shares the lock.
+ */
 bool driver_reach(const struct driver_command *command, void *state,
     const struct arguments *arguments, bool applies, struct why *why);
 
 /*
- * Returns false and copies error to *why unless the user is root. Commands that
- * do not use driver_run() call it instead of setting needs_root.
+ * Returns false and copies the text "error" to *why unless the user is root.
+ * Commands that do not use driver_run() call it instead of setting needs_root.
  */
 bool driver_require_root(const char *error, struct why *why);
 
@@ -169,9 +188,11 @@ bool driver_only_describes(const struct arguments *arguments, const char *plan);
  */
 typedef struct driver_step driver_poll(void *context, struct why *why);
 
-/* Polls within an act until look() stops returning DRIVER_WAIT or its timeout
- * passes.  Returns true for DRIVER_DONE.  The progress line shows the text
- * "what" until look() sets *why. */
+/*
+ * For use within a command's act(): polls until look() stops returning
+ * DRIVER_WAIT or its timeout passes. Returns true for DRIVER_DONE. The progress
+ * line shows the text "what" until look() sets *why.
+ */
 bool driver_await(
     const char *what, driver_poll *look, void *context, struct why *why);
 

@@ -71,7 +71,10 @@ is_link(int directory, const char *name)
 	       S_ISLNK(st.st_mode);
 }
 
-/* Opens the subdirectory name of the directory above, and closes above. */
+/*
+ * Opens the subdirectory "name" of the directory descriptor "above", and closes
+ * that descriptor.
+ */
 static int
 enter(int above, const char *name)
 {

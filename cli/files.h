@@ -33,8 +33,10 @@ int file_open_directory(const char *path_of_file);
 /* Returns the part of the path behind the last slash. */
 const char *file_base_name(const char *path_of_file);
 
-/* Returns true and sets *ret_how if a user other than root and trusted can
- * change the file, or replace it by way of a directory above it. */
+/*
+ * Returns true and sets *ret_how if a user other than root and the user
+ * "trusted" can change the file, or replace it by way of a directory above it.
+ */
 bool file_find_writer(const char *path, uid_t trusted, struct why *ret_how);
 
 #endif

@@ -110,7 +110,7 @@ follow_move(struct move_progress *move, enum move_step target,
 	return verdict == DRIVER_DONE;
 }
 
-/* The flags of the keepers' record. */
+/* The flags in the state that the keepers store and share (their "record"). */
 struct record_flags {
 	bool is_paused, by_person, by_maintenance, leases_count, is_spent;
 };
@@ -136,8 +136,10 @@ read_flags(
 	return true;
 }
 
-/* Returns true once the requested change is complete.  A pause is complete when
- * the primary may run without its lease. */
+/*
+ * Returns true once the keepers' status shows the requested change. A pause of
+ * promotions is complete only when the primary may run without its lease.
+ */
 static bool
 is_complete(const struct record_flags *pause, bool is_pause)
 {
@@ -162,8 +164,8 @@ explain_pause(
 }
 
 /*
- * A request to change the keepers' record, which is repeated until it has taken
- * effect.
+ * A request to change the keepers' shared state (their "record"). The request
+ * is repeated until it has taken effect.
  */
 struct record_change {
 	const struct request *request;
@@ -208,8 +210,10 @@ follow_pause(const struct request *request, unsigned timeout_s, struct why *why)
 	return verdict == DRIVER_DONE;
 }
 
-/* The keeper refuses REQUEST_REARM until all conditions are met, which can take
- * a moment, so the request is repeated. */
+/*
+ * The keeper refuses REQUEST_REARM (allow the next failover) until all its
+ * conditions are met, which can take a moment, so the request is repeated.
+ */
 static enum driver_verdict
 poll_rearm(void *context, struct why *why)
 {

@@ -17,7 +17,7 @@ struct why;
 /* The keeper sends no notifications, so its status is polled. */
 #define FOLLOW_POLL_MS 100
 
-/* Prints the seconds since begun, and *why. */
+/* Prints the seconds since the moment "begun", and the text *why. */
 void follow_print_progress(struct moment begun, const struct why *why);
 
 /* Returns true if no progress was printed for so long that the caller should
@@ -33,7 +33,7 @@ void follow_show_awaited(
     struct moment begun, const struct why *awaited, int percent);
 
 /*
- * Waits until a switchover or forced promotion has reached the step target,
+ * Waits until a switchover or forced promotion has reached the step "target",
  * which is MOVE_NAMED or MOVE_DONE. Returns false and sets *why if the
  * promotion fails or times out.
  */

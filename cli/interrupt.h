@@ -18,7 +18,10 @@
 
 struct termios;
 
-/* A signal that is ignored, as by nohup, stays ignored. */
+/*
+ * Installs the signal handlers. A signal that is already ignored, as by nohup,
+ * stays ignored.
+ */
 void interrupt_catch(void);
 
 /* Sets the advice that is printed after an interruption; it must stay valid.

@@ -36,7 +36,7 @@ struct subcommand {
 	const char *example;
 };
 
-/* These are defined in the files command_*.c. */
+/* The subcommands' functions, which are defined in the files command_*.c. */
 int command_status(const struct arguments *arguments);
 int command_history(const struct arguments *arguments);
 int command_switchover(const struct arguments *arguments);

@@ -196,7 +196,7 @@ struct deletion {
 	const char *typed;
 	char path[PATH_MAX];
 	struct instance copy;
-	bool is_whole; /* false after an interrupted deletion */
+	bool is_whole; /* false if the copy's deletion was interrupted */
 };
 
 static bool

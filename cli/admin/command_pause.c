@@ -21,9 +21,11 @@
 #include "lib/why.h"
 
 #define PAUSE_S 5
-/* How long to wait until promotions are allowed again.  Longer than for a
- * pause, because a primary's node that was lost during the pause counts as gone
- * only after 10 s. */
+/*
+ * How long gaussha resume waits until promotions are allowed again. This is
+ * longer than gaussha pause waits, because a primary's node that was lost
+ * during the pause counts as gone only after 10 s.
+ */
 #define RESUME_S 12
 
 /* Returns false if "pcs resource move" has left a constraint that would move

@@ -154,9 +154,11 @@ quorum_unit_remove(struct why *why)
  */
 
 #define ANSWER_MS 5000
-/* How long to wait until the keepers can decide again: gaussha-quorumd polls
- * the keeper a few times a second, and then the keepers have to form a new
- * group. */
+/*
+ * How long to wait after the confirmation until the keepers have a majority
+ * again: gaussha-quorumd polls the keeper a few times a second, and then the
+ * keepers have to form a new group.
+ */
 #define ACTIVE_MS 15000
 #define PAUSE_MS  200
 
@@ -248,8 +250,10 @@ describe_confirmation(void *context, const struct driver_attempt *attempt,
 	return true;
 }
 
-/* Returns true if all databases are in an active view, in which the keepers can
- * decide. */
+/*
+ * Returns true if, for every database, the connected keepers have agreed on
+ * their membership (an active "view"), so that they can take decisions.
+ */
 static bool
 is_active(struct why *why)
 {
@@ -501,8 +505,8 @@ struct device_change {
 };
 
 /*
- * Computes the new corosync.conf in "after". gaussha quorum disable continues
- * even if the device is already gone from the file, provided that the
+ * Computes the new corosync.conf in the buffer "after". gaussha quorum disable
+ * continues even if the device is already gone from the file, provided that the
  * placeholder service still exists. That service is removed last, so it shows
  * that an earlier attempt was interrupted.
  */
@@ -582,8 +586,10 @@ enable_device(const struct arguments *arguments)
 	return 0;
 }
 
-/* Warns that two nodes cannot fail over without the device.  A stopped cluster
- * gets no advice on two_node, because it is probably being removed. */
+/*
+ * Warns that two nodes cannot fail over without the quorum device. A stopped
+ * cluster gets no advice on two_node, because it is probably being removed.
+ */
 static void
 warn_of_pair(void)
 {

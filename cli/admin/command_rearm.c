@@ -13,9 +13,9 @@
 #include "lib/why.h"
 
 /*
- * How long gaussha rearm repeats its request. The keepers refuse the request
- * until the new synchronous_standby_names are in effect, which takes some
- * seconds.
+ * How long gaussha rearm repeats its request to allow the next failover with
+ * mode=lite. The keepers refuse the request until the new
+ * synchronous_standby_names are in effect, which takes some seconds.
  */
 #define STORED_S 20
 

@@ -36,7 +36,10 @@
 
 enum region_step { STEP_WAITS, STEP_WORKS, STEP_DONE, STEP_FAILED };
 
-/* Returns the progress of the request, and describes it in *why. */
+/*
+ * Returns how far a request of gaussha region has progressed, and describes
+ * that in *why.
+ */
 typedef enum region_step step_finder(const struct status_database *database,
     const struct status_region *region, struct why *why);
 
@@ -44,15 +47,19 @@ struct region_job {
 	const struct arguments *arguments;
 	char name[REQUEST_NAME_MAX]; /* of the database; "" until it is read */
 	struct selection selection;
-	bool has_status;    /* the selection is open */
+	/* The member "selection" holds the keeper's status. */
+	bool has_status;
 	struct why silence; /* why the keeper's status is unavailable */
 
 	/* Facts from the first status that the command has read. */
 	bool had_primary; /* this was the leading region, and had a primary */
-	bool is_resumed;  /* the keepers have the request already */
+	bool is_resumed;  /* an earlier command has already sent this request */
 	unsigned begun_s;
 
-	/* gaussha region follow has sent all its requests, and only waits. */
+	/*
+	 * gaussha region follow has sent all its requests, and only waits until
+	 * the nodes have copied the other region's data.
+	 */
 	bool awaits_copies;
 };
 
@@ -262,8 +269,10 @@ read_first_status(struct region_job *job, struct why *why)
 			   region_of(selection)->head[0] != '\0';
 	if (selection->database->has.region)
 		return true;
-	/* The keeper knows the parameter regions only once the agent has
-	 * registered the database. */
+	/*
+	 * The keeper knows the resource parameter "regions" only once the
+	 * resource agent has registered the database.
+	 */
 	if (selection->database->registered)
 		return why_fail(why,
 		    "%s has no second region: set its parameter regions in both clusters",
@@ -557,9 +566,11 @@ record_return(struct region_job *job, struct why *why)
 	       DRIVER_DONE;
 }
 
-/* Deletes the parameter "restored".  Otherwise the data from the other region
- * would count as older than this cluster's last restore, and would not be
- * started. */
+/*
+ * Deletes the resource parameter "restored", the time of the last gaussha
+ * restore. Otherwise the data from the other region would count as older than
+ * this cluster's last restore, and would not be started.
+ */
 static bool
 forget_restore(const char *database, struct why *why)
 {

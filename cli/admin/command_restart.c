@@ -287,9 +287,11 @@ restart_plan_describe(const struct restart_plan *plan, struct why *ret_why)
 #define QUIET_MS     30000
 #define POLL_MS      200
 
-/* Returns true and sets *why while a running server has not reported which
- * settings need a restart.  A new server does so some seconds after its
- * start. */
+/*
+ * Returns true and sets *why while a running server has not reported which
+ * settings need a restart. A server reports that only some seconds after its
+ * start.
+ */
 static bool
 awaits_survey(const struct restart *restart, struct why *why)
 {

@@ -33,7 +33,7 @@ struct restart_plan {
 struct restart {
 	const struct arguments *arguments;
 	const char *command; /* the calling command's name, for the history */
-	/* Also restart nodes whose settings do not require it. */
+	/* Restart the nodes even if no changed setting requires it. */
 	bool takes_all;
 
 	struct selection selection;
@@ -56,9 +56,9 @@ enum restart_action { RESTART_STANDBY = 1, RESTART_PRIMARY };
 extern const struct driver_command restart_driver;
 
 /*
- * Plans which servers to restart; the plan is empty if none needs it. Returns
- * false and sets *why if the restart would interrupt the service, or leave a
- * standby stopped.
+ * Plans which servers to restart; the plan is empty if no server needs a
+ * restart. Returns false and sets *why if the restart would interrupt the
+ * service, or leave a standby stopped.
  */
 bool restart_plan_make(const struct restart *restart,
     struct restart_plan *ret_plan, struct why *why);
@@ -81,10 +81,11 @@ bool restart_plan_must_wait(
     const struct status_database *database, struct why *ret_why);
 
 /*
- * Restarts the node of --node, or all nodes, whether they need it or not.
- * Prints the progress; the caller prints a failure. command is recorded in the
- * history as the cause of the switchover. says_forced() in history_code.c must
- * list that name, or the switchover counts as forced.
+ * Restarts the node of --node, or all nodes, whether or not a changed setting
+ * requires it. Prints the progress; the caller prints a failure. The argument
+ * "command" is recorded in the history as the cause of the switchover.
+ * says_forced() in history_code.c must list that name, or the switchover counts
+ * as forced.
  */
 bool command_restart_run(
     const struct arguments *arguments, const char *command, struct why *why);

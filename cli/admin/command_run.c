@@ -101,7 +101,8 @@ command_run_is_here(
 
 struct role_wait {
 	const struct arguments *arguments;
-	int here; /* as command_run_is_here() returns it */
+	/* 1: this node runs the command; 0: another node does; -1: unknown. */
+	int here;
 };
 
 /*

@@ -29,8 +29,10 @@ struct run_node {
 	int64_t id;
 	bool is_primary; /* a primary that answers and holds its lease */
 	bool is_standby; /* a standby that answers and streams */
-	/* Configured to be promoted last or never, so that it has time for
-	 * backups. */
+	/*
+	 * The node is configured to be promoted last or never, so it has time
+	 * for work such as backups.
+	 */
 	bool is_spare;
 };
 

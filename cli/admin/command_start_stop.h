@@ -10,7 +10,7 @@ struct start_stop_facts {
 	bool stops; /* the command is gaussha stop */
 	char name[CIB_NAME_MAX];
 	bool is_disabled, is_in_maintenance;
-	bool is_restore_open; /* a restore was interrupted */
+	bool is_restore_open; /* gaussha restore was interrupted */
 	char running[400];    /* the nodes on which the database runs */
 	struct why waiting;   /* what gaussha start still waits for, or "" */
 };

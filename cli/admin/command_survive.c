@@ -206,8 +206,10 @@ survive_plan_make(const struct survive_facts *facts,
 #define NOTE_DIRECTORY "/var/lib/gaussha"
 #define NOTE_NAME      "unfinished-survive"
 
-/* Reads the names of the lost nodes, separated by blanks; "" if there is no
- * note. */
+/*
+ * Reads the names of the lost nodes, separated by blanks, from the file that an
+ * interrupted gaussha survive has left; "" if there is no such file.
+ */
 static void
 survive_note_read(char ret_names[SURVIVE_NOTE_MAX])
 {
@@ -426,9 +428,10 @@ forget_lost(const struct survive_plan *plan, struct why *why)
 }
 
 /*
- * Returns NULL until the databases of all remaining nodes answer, because a
- * better candidate could still start. Also returns NULL if the keepers have
- * already granted a promotion, because they would refuse a forced one.
+ * No promotion is forced (the result is NULL) until the databases of all
+ * remaining nodes answer, because a better candidate could still start. Nor is
+ * one forced if the keepers have already permitted a promotion, because they
+ * would refuse a forced one.
  */
 const struct status_node *
 survive_find_forced(
@@ -482,7 +485,7 @@ remove_from_nodelist(const struct survive_plan *plan, struct why *why)
 struct survival {
 	const struct arguments *arguments;
 	struct selection selection;
-	bool has_status; /* the selection is open */
+	bool has_status; /* the member "selection" holds the keeper's status */
 	struct survive_plan plan;
 	bool loses_failover;
 };

@@ -24,10 +24,10 @@ struct why;
 struct survive_node {
 	char name[SETTINGS_NAME_MAX];
 	unsigned naddresses;
-	/* these point into struct settings */
+	/* The node's addresses. The strings belong to a struct settings. */
 	const char *addresses[SETTINGS_LINKS_MAX];
 	bool is_here;
-	bool is_listed; /* in corosync.conf */
+	bool is_listed; /* the node is listed in corosync.conf */
 };
 
 struct survive_plan {
@@ -48,7 +48,10 @@ struct survive_facts {
 	const struct settings *running; /* corosync's nodelist and members */
 	const struct settings *file;    /* corosync.conf */
 	const char *resource;           /* name of the database's resource */
-	/* The lost nodes that an interrupted gaussha survive has noted. */
+	/*
+	 * The names of the lost nodes that an interrupted gaussha survive has
+	 * saved in its file.
+	 */
 	const char *unfinished;
 };
 

@@ -24,7 +24,8 @@
 
 /*
  * The error names the node with the oldest keeper, because newer keepers do not
- * report can_drain either while a keeper of 0.1.0 is in the cluster.
+ * report support for --wait (can_drain) either while a keeper of 0.1.0 is in
+ * the cluster.
  */
 bool
 switchover_drain_is_supported(

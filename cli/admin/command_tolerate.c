@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * gaussha tolerate.  Corosync's timers change last, on all nodes by one reload.
- * So the other timeouts are already raised when a higher tolerance takes
- * effect, and a repeated command can still tell which of them the old tolerance
- * had set.  Between the steps the lower of the two tolerances holds.
+ * gaussha tolerate, which sets how long a node may stall (the "tolerance").
+ * Corosync's timers change last, on all nodes by one reload. So the timeouts of
+ * Pacemaker and openGauss are already raised when a higher tolerance takes
+ * effect, and a repeated command can still tell which of those timeouts were
+ * set for the old tolerance. Between the steps the lower of the two tolerances
+ * holds.
  */
 #include "cli/admin/command_tolerate.h"
 
@@ -96,7 +98,11 @@ decide_tolerate_failover_s(unsigned tolerance_s, unsigned nnodes)
 #define COMMAND_MS 300000
 
 struct tolerance_change {
-	unsigned old_s, new_s; /* old_s is 0 if the cluster has no tolerance */
+	/*
+	 * The tolerance for stalls before and after the command. old_s is 0 if
+	 * the cluster has none.
+	 */
+	unsigned old_s, new_s;
 	bool changes_corosync;
 	struct check_corosync corosync;
 	struct timeouts timeouts;

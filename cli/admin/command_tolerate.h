@@ -22,7 +22,8 @@ struct tolerate_nodes {
 
 /*
  * Returns the name of a node that has replied, but whose corosync.conf,
- * Corosync or keeper does not have this tolerance yet; NULL if there is none.
+ * Corosync or keeper does not have this tolerance for stalls yet; NULL if there
+ * is none.
  */
 const char *decide_tolerate_find_pending(
     const struct tolerate_nodes *nodes, unsigned seconds);

@@ -26,7 +26,7 @@
 struct listed_copy {
 	const struct listed_copy *next;
 	const char *path;
-	int64_t kb; /* 0: unknown */
+	int64_t kb; /* the copy's size; 0 if unknown */
 	bool is_unpacked, has_server;
 };
 
@@ -93,9 +93,9 @@ add_copy(const struct instance *copy, const char *datadir,
 }
 
 /*
- * Adds the kept copies that lie beside the data directory to the reply. Reads
- * the parent directory as the database's owner; if the owner cannot read it, no
- * copy can have been made there.
+ * Adds to the reply the kept copies (former data directories) that lie beside
+ * the data directory. Reads the parent directory as the database's owner; if
+ * the owner cannot read it, no copy can have been made there.
  */
 static void
 add_copies(

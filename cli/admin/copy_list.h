@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * copy_list.h - gaussha copy list: the kept copies of all nodes, and the
- * backups that gaussha restore has unpacked and not used.
+ * copy_list.h - gaussha copy list: the former data directories that the nodes
+ * have kept, and the backups that gaussha restore has unpacked and not used.
  */
 #ifndef CLI_ADMIN_COPY_LIST_H
 #define CLI_ADMIN_COPY_LIST_H

@@ -44,8 +44,8 @@ data_loss_judge(const struct status_database *database, const char *name,
 }
 
 /*
- * Returns the reason why this node, a member of a synchronous rule, cannot
- * report which commits it has, or NULL if it can.
+ * Returns the reason why this node, one of the standbys that had to acknowledge
+ * commits, cannot report which commits it has, or NULL if it can.
  */
 static const char *
 why_unavailable(
@@ -123,9 +123,10 @@ is_reporting(
 }
 
 /*
- * Returns true if commits that were acknowledged under this rule may be on no
- * reachable node. Every commit is on k members of each group, so one copy
- * remains as long as fewer than k members are missing.
+ * Returns true if commits that were acknowledged under this rule (a primary's
+ * groups of synchronous standbys) may be on no reachable node. Every commit is
+ * on k members of each group, so one copy remains as long as fewer than k
+ * members are missing.
  */
 static bool
 may_be_missing(
@@ -158,8 +159,10 @@ data_loss_owners(const struct status_database *database, struct why *ret_names)
 		const struct status_member *owner = &rule->owner;
 		char buf[32];
 
-		/* Rules of the same primary are adjacent: do not repeat its
-		 * name. */
+		/*
+		 * Entries of the same former primary are adjacent in the list,
+		 * so skip an entry that would repeat the primary's name.
+		 */
 		if (!may_be_missing(database, rule) || owner->id == last)
 			continue;
 		last = owner->id;

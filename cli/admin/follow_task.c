@@ -47,8 +47,11 @@ task_progress_begin(
 	return progress;
 }
 
-/* A restart is complete when a new server answers, a rebuild when
- * assign_incarnation() has given the data a new id. */
+/*
+ * Returns true once the standby's restart or rebuild is complete. A restart is
+ * complete when a newly started server answers. A rebuild is complete when
+ * assign_incarnation() has given the data a new id.
+ */
 static bool
 is_complete(
     const struct task_progress *progress, const struct status_node *node)
@@ -81,7 +84,7 @@ find_step(struct task_progress *progress,
 	}
 	/*
 	 * The server may have stopped for another reason: the rebuild begins
-	 * only when the resource agent claims the task.
+	 * only when the resource agent has taken up the request.
 	 */
 	if (progress->is_rebuild && strcmp(node->task, "rebuild") == 0)
 		return TASK_ASKED;

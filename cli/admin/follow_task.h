@@ -59,7 +59,10 @@ bool task_progress_update(struct task_progress *progress,
 bool follow_task(const char *database, const char *node, enum request_task task,
     const char *source, unsigned timeout_s, struct why *why);
 
-/* Like follow_task(), but for a task that has already been requested. */
+/*
+ * Like follow_task(), but for a restart or rebuild that has already been
+ * requested.
+ */
 bool follow_task_progress(struct task_progress *progress, const char *database,
     unsigned timeout_s, struct why *why);
 

@@ -14,7 +14,10 @@ move_progress_begin(const struct status_database *database, const char *to)
 	struct move_progress move = { .step = MOVE_ASKED };
 
 	if (status_lookup_primary(database) == NULL)
-		/* there is no old primary whose stop would be reported */
+		/*
+		 * No primary runs, so skip the step that reports the old
+		 * primary's stop.
+		 */
 		move.step = MOVE_NO_PRIMARY;
 	move.term = database->record.term;
 	TEXT_COPY(move.from, status_lookup_primary_name(database));
@@ -23,8 +26,8 @@ move_progress_begin(const struct status_database *database, const char *to)
 }
 
 /*
- * Returns the node whose promotion the keepers have granted since the request,
- * or "".
+ * Returns the node whose promotion the keepers have permitted since the
+ * request, or "".
  */
 static const char *
 granted_to(const struct move_progress *move, const struct status_record *record)

@@ -19,7 +19,7 @@ struct why;
 enum move_step {
 	MOVE_ASKED,
 	MOVE_NO_PRIMARY, /* the old primary has stopped */
-	MOVE_GRANTED,    /* the keepers have recorded a new term */
+	MOVE_GRANTED,    /* the keepers have permitted the promotion */
 	MOVE_PRIMARY,    /* the new primary runs */
 	/* The new primary's synchronous_standby_names are in effect. */
 	MOVE_NAMED,
@@ -29,20 +29,24 @@ enum move_step {
 
 struct move_progress {
 	enum move_step step;
-	bool is_forced; /* by REQUEST_FORCE */
+	bool is_forced; /* the promotion is a forced one */
 	/*
 	 * The keeper's status has shown that this promotion is being attempted.
 	 */
 	bool was_attempted;
 	/*
-	 * The user was told why another node than the forecast one took over.
+	 * The user was told why the new primary is not the node that the
+	 * keepers had predicted.
 	 */
 	bool is_explained;
-	int64_t term;             /* the record's term before the request */
+	/*
+	 * The term (a number that each promotion increases) before the request.
+	 */
+	int64_t term;
 	char from[MOVE_NAME_MAX]; /* the previous primary, or "" */
 	/* The requested node, or "" for any node but the old primary. */
 	char to[MOVE_NAME_MAX];
-	struct moment begun; /* set by the first follow_move() */
+	struct moment begun; /* when follow_move() was first called */
 };
 
 /*

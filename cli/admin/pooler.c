@@ -29,9 +29,9 @@
 
 /*
  * Limits on the time since the command's last heartbeat. After TAKE_OVER_MS the
- * guard processes resume the poolers if a primary serves, and after
- * PAUSE_MAX_MS even without a primary. After GIVE_UP_MS they give up on a
- * pooler that does not reply.
+ * guard processes (one on each node) resume the poolers if a primary serves,
+ * and after PAUSE_MAX_MS even without a primary. After GIVE_UP_MS they give up
+ * on a pooler that does not reply.
  */
 #define TAKE_OVER_MS 3000
 #define PAUSE_MAX_MS 60000
@@ -48,7 +48,10 @@
  * limited, because the new primary's zone may have fewer. */
 #define ADDRESSES_MS 5000
 
-/* The state of the pause.  The command and each guard have their own copy. */
+/*
+ * The state of a pause of the PgBouncers. The command has one copy, and so has
+ * each guard process, which resumes the poolers if the command dies.
+ */
 struct pause {
 	struct pooler_order order;
 	/* The connections for sending RESUME.  They are opened before the
@@ -59,7 +62,9 @@ struct pause {
 
 	struct group *group;
 	unsigned nmessages;
-	/* A bit for each pooler that a message reported as resumed. */
+	/*
+	 * A bit for each pooler that another process has reported as resumed.
+	 */
 	unsigned resumed;
 	struct moment heard_at;
 
@@ -162,8 +167,8 @@ resume_one(struct pause *pause, unsigned i, struct why *why)
 }
 
 /*
- * The Corosync process group through which the command and its guards
- * communicate.
+ * The Corosync process group through which the command and its guard processes
+ * (which resume the poolers if the command dies) communicate.
  */
 
 static void
@@ -220,9 +225,7 @@ announce_paused(struct pause *pause, struct why *why)
 	return why_fail(why, "Corosync delivers no message to the other nodes");
 }
 
-/*
- * The steps that the command shares with its guards.
- */
+/* The steps that both the command and its guard processes use. */
 
 /* Counts the database's virtual IPs that are started on the node.  It queries
  * the CIB, because the packet filter lets no other node connect to a virtual
@@ -334,7 +337,8 @@ leave_pause(struct pause *pause)
 }
 
 /*
- * The guard process.
+ * The guard process, which runs on every node and resumes the poolers if the
+ * command dies.
  */
 
 enum pooler_guard_verdict
@@ -370,8 +374,11 @@ guard_pause(struct pause *pause)
 	} while (verdict != POOLER_GUARD_EXIT);
 }
 
-/* The guard's main function.  It first writes to reply_fd why it could not
- * start, or an empty reason on success. */
+/*
+ * The main function of a guard process, which resumes the poolers if the
+ * command dies. It first writes to reply_fd why it could not start, or an empty
+ * reason on success.
+ */
 static void
 run_guard(struct pause *pause, int reply_fd)
 {

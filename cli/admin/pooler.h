@@ -33,13 +33,19 @@ bool pooler_pause(
  * message. */
 bool pooler_resume(void);
 
-/* The remote command that starts a guard process on one node. */
+/*
+ * The remote command that starts one node's guard process, which resumes the
+ * poolers if the command dies.
+ */
 extern const struct envelope_command pooler_guard_command;
 
 struct pooler_guard_facts {
 	bool has_begun;  /* the command has announced the pause */
 	bool is_resumed; /* no pooler is left to resume */
-	/* Time since the command's last message, or since the guard started. */
+	/*
+	 * Time since the guard process last received a message from the
+	 * command, or since it started.
+	 */
 	int64_t silent_ms;
 };
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * pooler_code.h - encodes what a command with --pooler sends to its guards.
- * Pure.  Since 0.7.0.
+ * pooler_code.h - encodes what a command with --pooler sends to its guard
+ * processes, which resume the poolers if the command dies. Pure. Since 0.7.0.
  */
 #ifndef CLI_ADMIN_POOLER_CODE_H
 #define CLI_ADMIN_POOLER_CODE_H
@@ -11,7 +11,7 @@
 #include "gauss/sessions/session.h"
 #include "lib/wire.h"
 
-/* The arguments of the command that starts a guard. */
+/* The arguments of the remote command that starts a guard process. */
 struct pooler_request {
 	const char *group; /* the Corosync process group of this pause */
 	const char *database;

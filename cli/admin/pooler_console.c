@@ -133,7 +133,7 @@ write_option(FILE *out, const char *keyword, const char *value)
 	fputs("' ", out);
 }
 
-/* Returns NULL if the option is not set. */
+/* Returns the value of a connection option, or NULL if it is not set. */
 static const char *
 value_of(const PQconninfoOption *options, const char *keyword)
 {
@@ -184,9 +184,12 @@ read_defaults(const char *service)
 	return defaults;
 }
 
-/* Writes the options that have a value.  "service" is omitted if has_service
- * says that it was resolved.  Otherwise it stays, so that libpq reports an
- * undefined service. */
+/*
+ * Writes the connection options that have a value. The option "service" is
+ * omitted if has_service is true, which means that the service's values were
+ * found. Otherwise the option stays, so that libpq reports an undefined
+ * service.
+ */
 static void
 write_options(FILE *out, const PQconninfoOption *options, bool has_service)
 {

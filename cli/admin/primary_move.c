@@ -63,7 +63,8 @@ primary_move_run(const struct selection *selection, enum request_kind kind,
 
 /*
  * Returns true if all keepers have reported, there is a primary, and the
- * requested standby lags by at most NEAR_BYTES. to is "" for any standby.
+ * requested standby lags by at most NEAR_BYTES. The argument "to" is "" for any
+ * standby.
  */
 static bool
 is_ready(const struct status_database *database, const char *to)
@@ -83,7 +84,10 @@ struct readiness {
 	bool is_open;
 };
 
-/* Leaves the selection open, unless it returns DRIVER_REFUSE. */
+/*
+ * One attempt of primary_move_select(). Leaves the selection (the keeper's
+ * status) open, unless it returns DRIVER_REFUSE.
+ */
 static enum driver_verdict
 poll_readiness(void *context, struct why *why)
 {
@@ -162,7 +166,9 @@ is_free_to_move(
 	    left.text, leftover->what);
 }
 
-/* Returns the requested node, or the best standby if to is "". */
+/*
+ * Returns the requested node, or the best standby if the argument "to" is "".
+ */
 static const struct status_node *
 find_next(const struct selection *selection, const char *to)
 {
@@ -260,7 +266,10 @@ switch_behind_pooler(const struct selection *selection,
 	    move_progress_begin(selection->database, arguments->to);
 	bool ok;
 
-	/* Do not hold the clients for a switchover that would be refused. */
+	/*
+	 * Do not pause the poolers' clients for a switchover that would be
+	 * refused.
+	 */
 	if (primary_move_target(selection, arguments->to, why) == NULL ||
 	    !pooler_pause(arguments, selection->name, why))
 		return false;

@@ -26,15 +26,18 @@ bool primary_move_run(const struct selection *selection, enum request_kind kind,
 #define PRIMARY_MOVE_CONTINUES                                                 \
 	"a switchover that has begun continues: see gaussha status"
 
-/* Performs a switchover as --to, --timeout and --pooler specify.  what is the
- * command's name for the history.  Returns false and sets *why on failure. */
+/*
+ * Performs a switchover as --to, --timeout and --pooler specify. The argument
+ * "what" is the command's name for the history. Returns false and sets *why on
+ * failure.
+ */
 bool primary_move_switchover(const struct selection *selection,
     const struct arguments *arguments, const char *what, struct why *why);
 
 /*
- * Returns the node that would take over: the one named by to, or the best
- * standby if to is "". Returns NULL and sets *why if that node cannot take
- * over.
+ * Returns the node that would take over: the one named by the argument "to", or
+ * the best standby if that is "". Returns NULL and sets *why if that node
+ * cannot take over.
  */
 const struct status_node *primary_move_target(
     const struct selection *selection, const char *to, struct why *why);

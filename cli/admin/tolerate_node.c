@@ -14,10 +14,12 @@
 #include "cli/remote/cluster_lock.h"
 #include "cli/remote/envelope.h"
 
-/* Returns false and sets *why if the node would lose its usable watchdog with a
- * timeout of reset_s.  A node without one passes.  The keeper changes to
- * another device if it must, unless the present one cannot be stopped
- * (nowayout). */
+/*
+ * Returns false and sets *why if the node would lose its usable watchdog with a
+ * timeout of reset_s. Returns true for a node that has no usable watchdog
+ * anyway. The keeper changes to another device if necessary, unless the present
+ * one cannot be stopped (nowayout).
+ */
 static bool
 keeps_watchdog(const struct watchdog_survey *survey,
     const struct host_watchdog *present, unsigned reset_s, struct why *why)
@@ -127,8 +129,9 @@ try_lock(void *unused, struct why *why)
 }
 
 /*
- * Writes the timers for this tolerance into corosync.conf. Waits for the file's
- * lock, which a process of an interrupted command may still hold.
+ * Writes Corosync's timers for this tolerance for stalls into corosync.conf.
+ * Waits for the file's lock, which a process of an interrupted command may
+ * still hold.
  */
 static bool
 write_tolerance(unsigned seconds, struct why *why)

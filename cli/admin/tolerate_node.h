@@ -32,8 +32,10 @@ struct tolerate_state {
 
 extern const struct envelope_command tolerate_node_command;
 
-/* Returns false and sets *why if this node cannot have the tolerance, for which
- * a watchdog must reset it within reset_s. */
+/*
+ * Returns false and sets *why if this node cannot have the requested tolerance
+ * for stalls, which needs a watchdog that resets the node within reset_s.
+ */
 bool decide_tolerate_node(const struct check_facts *facts, unsigned seconds,
     unsigned reset_s, struct why *why);
 

@@ -208,7 +208,7 @@ backup_control_parse(
 	/*
 	 * gs_probackup's recovery-time overlooks the commits of plain inserts
 	 * and updates. A recovery to that time could stop before the backup is
-	 * consistent, so use at least the backup's end.
+	 * consistent, so use the backup's end time if that is later.
 	 */
 	backup->recovery_s =
 	    parse_time(find_value(text, "recovery-time", value));
@@ -231,9 +231,9 @@ backup_control_parse(
 }
 
 /*
- * The file gaussha-proof names the backup that was tested, and is ignored if
- * that is not id. This matters because "gs_probackup merge" gives a directory
- * the id of another backup.
+ * The file gaussha-proof names the backup that was tested, and is ignored if it
+ * names another backup than "id". This matters because "gs_probackup merge"
+ * gives a directory the id of another backup.
  */
 void
 backup_proof_parse(
@@ -323,7 +323,7 @@ compare_backups(const void *a, const void *b)
 	       (one->start_s < other->start_s);
 }
 
-/* Returns 0 or an errno. */
+/* Reads the backups in the catalog's directory. Returns 0 or an errno. */
 static int
 list_backups(const char *path, struct backup_catalog *catalog)
 {

@@ -80,10 +80,13 @@ int backup_config_query(
 
 enum backup_status {
 	BACKUP_UNREADABLE, /* nothing is known but id and start_s */
-	BACKUP_GOOD,       /* OK: complete and validated */
-	/* RUNNING: still being made, or gs_probackup was killed. */
+	BACKUP_GOOD,       /* gs_probackup's "OK": complete and validated */
+	/*
+	 * gs_probackup's status RUNNING: the backup is still being made, or
+	 * gs_probackup was killed.
+	 */
 	BACKUP_UNFINISHED,
-	BACKUP_FAILED,   /* ERROR, or partly deleted */
+	BACKUP_FAILED,   /* gs_probackup's "ERROR", or partly deleted */
 	BACKUP_DOUBTFUL, /* any other status, such as DONE or CORRUPT */
 };
 
@@ -115,26 +118,41 @@ struct backup {
 	int64_t start_s, end_s;
 	/* The earliest time to which this backup can be restored. */
 	int64_t recovery_s;
-	/* The backup is kept until then: gs_probackup's expire-time. */
+	/*
+	 * The backup must be kept until this time, which is gs_probackup's
+	 * expire-time.
+	 */
 	int64_t pinned_s;
 	struct lsn start_lsn, stop_lsn;
 	int64_t bytes;          /* size in the catalog */
 	int64_t restored_bytes; /* size after a restore */
 	/*
-	 * These come from the note that gaussha backup stores with gs_probackup
-	 * --note.
+	 * The next three members are parsed from the text that gaussha backup
+	 * attaches to a backup with gs_probackup --note.
 	 */
-	unsigned release;    /* the number in openGauss's version.cfg */
-	bool is_mid_upgrade; /* made while an upgrade was open */
-	char origin[BACKUP_ORIGIN_MAX]; /* see backup_increment_origin() */
+	unsigned release; /* the number in openGauss's version.cfg */
+	/* The backup was made during an unfinished upgrade of openGauss. */
+	bool is_mid_upgrade;
+	/*
+	 * Identifies the history of the data that was backed up; see
+	 * backup_increment_origin().
+	 */
+	char origin[BACKUP_ORIGIN_MAX];
 	bool lacks_tablespace;
 	struct backup_proof proof;
-	bool is_discarded; /* the running deletion has removed it */
+	/*
+	 * The deletion of old backups that is now running has removed this
+	 * backup.
+	 */
+	bool is_discarded;
 };
 
 #define BACKUP_NOTE_RELEASE "gaussha release "
 #define BACKUP_NOTE_UPGRADE "gaussha upgrade"
-/* In a backup's note, this word follows the release number. Since 0.8.0. */
+/*
+ * In the text of gs_probackup --note, this word follows the release number and
+ * precedes the backup's origin (see backup_increment_origin()). Since 0.8.0.
+ */
 #define BACKUP_NOTE_ORIGIN " origin "
 
 struct backup_catalog {
@@ -192,8 +210,8 @@ int backup_catalog_lock(const struct instance *owner,
 
 /*
  * Returns false if the backup was made during an upgrade, or is known to be of
- * another openGauss release. release is the installed one, from
- * upgrade_store_number(instance, ".").
+ * another openGauss release. The argument "release" is the installed release,
+ * from upgrade_store_number(instance, ".").
  */
 bool backup_suits_release(const struct backup *backup, unsigned release);
 
@@ -201,9 +219,12 @@ bool backup_suits_release(const struct backup *backup, unsigned release);
 enum backup_problem {
 	BACKUP_PROBLEM_NONE,
 	BACKUP_PROBLEM_PROOF, /* its trial restore has failed */
-	/* It lacks a tablespace, as backups by GaussHA 0.7.0 can. */
+	/* The backup lacks a tablespace, as backups by GaussHA 0.7.0 can. */
 	BACKUP_PROBLEM_TABLESPACE,
-	/* It is incremental, and its base is missing or not good. */
+	/*
+	 * The backup is incremental, and its base backup is missing or not
+	 * good.
+	 */
 	BACKUP_PROBLEM_PARENT,
 };
 

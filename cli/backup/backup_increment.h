@@ -13,8 +13,8 @@
 #include "cli/backup/backup_catalog.h"
 
 /*
- * Sets enable_cbm_tracking on all nodes as the new configuration needs it.
- * Turns it off only if the former configuration had incremental backups
+ * Sets enable_cbm_tracking on all nodes as the new backup configuration needs
+ * it. Turns it off only if the former configuration had incremental backups
  * (--full-every).
  */
 bool backup_increment_configure(const char *database,
@@ -23,8 +23,9 @@ bool backup_increment_configure(const char *database,
 
 /*
  * Writes a text that identifies the history of this node's data: the server's
- * term and the data's incarnation. The text is "" if either is unknown, or if
- * the server does not record changed pages.
+ * term, which each promotion increases, and the id of the data (its
+ * "incarnation"), which each rebuild changes. The text is "" if either is
+ * unknown, or if the server does not record changed pages.
  */
 void backup_increment_origin(const struct instance *owner, const char *node,
     char ret_origin[BACKUP_ORIGIN_MAX]);

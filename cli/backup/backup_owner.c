@@ -26,10 +26,10 @@ is_same_directory(const struct instance *instance, const char *path)
 }
 
 /*
- * Finds the permit for the backup storage that the keeper has written for this
- * instance. A permit without a data directory is the fallback. The keeper
- * writes such a permit if the database has not run since the boot, as before a
- * restore after the loss of all data.
+ * Finds the permit for this instance: a file in which the keeper has recorded
+ * whether the node may write to the backup storage. A permit that names no data
+ * directory is the fallback. The keeper writes such a permit if the database
+ * has not run since the boot, as before a restore after the loss of all data.
  */
 static bool
 find_permit(const struct instance *instance, struct storage_permit *ret_permit)

@@ -387,10 +387,10 @@ take_lock(const struct backup_run *run, enum backup_lock lock, bool waits,
 }
 
 /*
- * Call this if a lock is taken, with the last attempt that the CIB records.
- * Returns true and sets *why if the node of that attempt is offline and has
- * never finished it. That node still holds the lock, because NFS 3 keeps a dead
- * node's lock until the node has booted again.
+ * Call this if another process has a lock on the storage, with the last attempt
+ * that the CIB records. Returns true and sets *why if the node of that attempt
+ * is offline and has never finished it. That node still holds the lock, because
+ * NFS 3 keeps a dead node's lock until the node has booted again.
  */
 static bool
 is_lock_lost(const struct backup_run *run, const char *node, int64_t ended_s,
@@ -408,9 +408,9 @@ is_lock_lost(const struct backup_run *run, const char *node, int64_t ended_s,
 }
 
 /*
- * Sets *why to the reason why BACKUP_LOCK_MAKE is taken. Returns 0 if another
- * backup is running, otherwise -1. The last attempt is read from the CIB again,
- * because the lock's holder may have begun a moment ago.
+ * Sets *why to the reason why another process has BACKUP_LOCK_MAKE. Returns 0
+ * if another backup is running, otherwise -1. The last attempt is read from the
+ * CIB again, because the lock's holder may have begun a moment ago.
  */
 static int
 explain_busy(struct backup_run *run, struct why *why)
@@ -541,8 +541,8 @@ prove_locked(struct backup_run *run, bool is_forced, struct why *why)
 }
 
 /*
- * Call this if BACKUP_LOCK_PROVE is taken. Returns true if another trial
- * restore is running, and otherwise returns false and sets *why.
+ * Call this if another process has BACKUP_LOCK_PROVE. Returns true if another
+ * trial restore is running, and otherwise returns false and sets *why.
  */
 static bool
 explain_busy_proof(struct backup_run *run, struct why *why)
@@ -590,8 +590,9 @@ backup_run_has_role(const struct backup_run *run, struct why *why)
 }
 
 /*
- * Runs the trial restore, and then deletes old backups. This is needed while
- * the schedule is off, because the backup timer then does neither.
+ * Runs the trial restore, and then deletes old backups. gaussha backup must do
+ * both itself while the schedule is off, because the backup timer then does
+ * neither.
  */
 static bool
 prove_and_delete(struct backup_run *run, struct why *why)

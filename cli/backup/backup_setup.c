@@ -51,7 +51,7 @@ struct part_arguments {
 struct part_data {
 	bool has_data, archives, has_dest, has_cron;
 	int64_t zone_s; /* local time minus UTC */
-	/* Since 0.8.0. */
+	/* The following members were added in GaussHA 0.8.0. */
 	bool knows_timeout, bars_backups;
 	int64_t timeout_s;
 };
@@ -591,8 +591,8 @@ describe(void *state, const struct driver_attempt *attempt,
 	struct why problem;
 
 	/*
-	 * Skip the write test if only the configuration changes, so that --keep
-	 * can be changed on a full disk.
+	 * Skip the test that all nodes can write to the storage if only the
+	 * configuration changes, so that --keep can be changed on a full disk.
 	 */
 	if (step->action != BACKUP_SETUP_STORE && !try_directory(setup, why))
 		return false;

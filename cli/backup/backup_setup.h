@@ -15,9 +15,9 @@
 enum backup_setup_action {
 	BACKUP_SETUP_PREPARE = 1, /* creates the directories and the catalog */
 	/*
-	 * Turns the schedule off before the archive changes. Turning it on
-	 * again makes a new backup due, even if the command is interrupted in
-	 * between.
+	 * Turns the backup schedule off before the WAL archive is moved.
+	 * Turning the schedule on again makes a new backup due, even if the
+	 * command is interrupted in between.
 	 */
 	BACKUP_SETUP_SUSPEND,
 	/* Changes the settings for archiving, or only archive_timeout. */
@@ -45,18 +45,24 @@ struct backup_setup {
 	/* This node's settings for archiving. */
 	struct backup_archiving archiving;
 	/*
-	 * All nodes that reply have the archive_command that this command sets.
+	 * All nodes that reply already have the archive_command that gaussha
+	 * backup setup would set.
 	 */
 	bool all_archive;
 	bool any_has_dest;
 	bool all_in_time;   /* all nodes have the wanted archive_timeout */
 	struct why foreign; /* why the storage must not be changed, or "" */
 	/* Each of these is the name of a node with this problem, or "". */
-	char silent[BACKUP_NAME_MAX];     /* it is offline */
-	char other_zone[BACKUP_NAME_MAX]; /* it has another time zone */
-	/* It has the cron job from the manual of GaussHA 0.6.0. */
+	char silent[BACKUP_NAME_MAX]; /* this node is offline */
+	/* This node has another time zone than the local one. */
+	char other_zone[BACKUP_NAME_MAX];
+	/*
+	 * This node has the cron job for backups from the manual of GaussHA
+	 * 0.6.0.
+	 */
 	char with_cron[BACKUP_NAME_MAX];
-	char barred[BACKUP_NAME_MAX]; /* its pg_hba.conf rejects gs_probackup */
+	/* This node's pg_hba.conf rejects gs_probackup. */
+	char barred[BACKUP_NAME_MAX];
 };
 
 extern const struct driver_command backup_setup_command;

@@ -335,7 +335,10 @@ is_entry_exposed(const struct instance *owner, const char *path,
 	return true;
 }
 
-/* Applies is_entry_exposed() to the path, and to depth levels below it. */
+/*
+ * Applies is_entry_exposed() to the path, and to "depth" levels of directories
+ * below it.
+ */
 static bool
 /* NOLINTNEXTLINE(misc-no-recursion) */
 is_tree_exposed(const struct instance *owner, const char *path, unsigned depth,
@@ -447,7 +450,10 @@ backup_trial_end(const struct instance *owner, const char *trial)
 		return;
 	is_removed = tree_empty(trial) == 0 && rmdir(trial) == 0;
 	owner_euid_restore(&saved);
-	/* If the owner cannot remove the directory, root has created it. */
+	/*
+	 * If the database's owner cannot remove the directory, then root has
+	 * created it, and root must remove it.
+	 */
 	if (!is_removed)
 		(void)rmdir(trial);
 }

@@ -28,8 +28,8 @@ struct backup_storage {
 };
 
 /*
- * Fills in the owner and the identifier, but not the place. Fails if the node
- * has no data.
+ * Fills in the storage's members "owner" and "identifier", but not "place".
+ * Fails if the node has no data.
  */
 bool backup_storage_open(const struct cib_database *resource,
     struct backup_storage *ret_storage, struct why *why);
@@ -48,7 +48,10 @@ void backup_storage_archive_command(
 
 /* The settings for WAL archiving in this node's postgresql.conf. */
 struct backup_archiving {
-	/* archive_command is that of backup_storage_archive_command(). */
+	/*
+	 * archive_command has the value that gaussha backup setup sets; see
+	 * backup_storage_archive_command().
+	 */
 	bool is_as_set_up;
 	/* WAL goes into this storage's archive, by whatever command. */
 	bool is_here;

@@ -41,9 +41,12 @@ bool backup_tablespaces_option(const struct instance *instance,
 
 struct backup_tablespace {
 	char oid[16];
-	/* Its path on the node that made the backup. */
+	/* The tablespace's path on the node that made the backup. */
 	char location[BACKUP_LOCATION_MAX];
-	/* The external directory that has its files, or "". */
+	/*
+	 * The backup's external directory that has the tablespace's files, or
+	 * "".
+	 */
 	char external[BACKUP_EXTERNAL_MAX];
 	/*
 	 * For a tablespace inside the data directory, its path there,

@@ -35,8 +35,8 @@ is_unused(const struct cib *cib)
 }
 
 /*
- * Checks again after stopping the timer, because gaussha backup setup may have
- * started it meanwhile.
+ * The CIB is read again after the timer is stopped, because gaussha backup
+ * setup may have started the timer meanwhile.
  */
 bool
 backup_timer_stop_if_unused(const struct cib *cib, struct why *why)

@@ -159,8 +159,9 @@ make_due(const struct arguments *arguments)
 			status = output_failure(&why);
 	}
 	/*
-	 * Stop the timer only if this node has a role, which shows that it has
-	 * joined the cluster and has the current CIB.
+	 * Stop the timer only if this node has a backup role, that is, could
+	 * make a backup. That shows that it has joined the cluster and has the
+	 * current CIB.
 	 */
 	if (setup.run.facts.role != BACKUP_ROLE_NONE &&
 	    setup.run.facts.config.directory[0] == '\0' &&

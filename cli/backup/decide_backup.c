@@ -100,8 +100,9 @@ past(const struct backup_facts *facts, int64_t time_s)
 }
 
 /*
- * The primary's wait starts at the first failed attempt, not the last.
- * Otherwise two standbys that fail in turn would keep it waiting forever.
+ * The primary makes a backup only after it has waited for the standbys to do
+ * so. That wait starts at the first failed attempt, not the last. Otherwise two
+ * standbys that fail in turn would keep the primary waiting forever.
  */
 bool
 decide_backup_turn(
@@ -138,8 +139,9 @@ due_since_s(const struct backup_facts *facts)
 }
 
 /*
- * The chosen node always reads the catalog, so that it notices an upgrade, and
- * backups that the administrator has made or deleted.
+ * The node that is chosen to make the backups always reads the backup catalog,
+ * so that it notices an upgrade, and backups that the administrator has made or
+ * deleted.
  */
 bool
 decide_backup_reads_catalog(const struct backup_facts *facts)

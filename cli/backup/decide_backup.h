@@ -51,7 +51,7 @@ struct backup_facts {
 	size_t nnodes;
 	struct run_node nodes[PARTITION_NODES_MAX];
 	int64_t now_s;
-	/* The most recent time at which the daily backup was scheduled. */
+	/* The most recent time at which the daily backup was due. */
 	int64_t scheduled_s;
 	int64_t restored_s; /* time of the last restore, or 0 */
 	unsigned release; /* release number of the installed openGauss, or 0 */
@@ -92,14 +92,16 @@ bool decide_backup_is_missing(const struct backup_facts *facts);
 struct backup_turn {
 	enum backup_role role;
 	int64_t due_s;
-	int64_t failed_s;  /* the end of the last attempt, if it has failed */
-	int64_t failing_s; /* as in struct backup_result */
-	const char *node;  /* the node of the last attempt */
+	int64_t failed_s; /* the end of the last attempt, if it has failed */
+	/* When the present series of failed attempts began. */
+	int64_t failing_s;
+	const char *node; /* the node of the last attempt */
 };
 
 /*
- * Returns true if it is this node's turn to do the work: it is the chosen node,
- * or has waited long enough for the other nodes.
+ * Returns true if it is this node's turn to make the backup or the trial
+ * restore: it is the node chosen for that, or has waited long enough for the
+ * other nodes.
  */
 bool decide_backup_turn(
     const struct backup_facts *facts, const struct backup_turn *turn);

@@ -11,8 +11,8 @@
 #define ID_MAX 24
 
 /*
- * A backup from before a restore or an upgrade is not tested, because the
- * current WAL cannot be replayed onto it.
+ * A backup from before a restore or an upgrade gets no trial restore, because
+ * the current WAL cannot be replayed onto it.
  */
 const struct backup *
 decide_proving_backup(const struct backup_facts *facts)
@@ -60,9 +60,9 @@ note_miss(struct backup_proving *state, int64_t now_s, const char *reason)
 }
 
 /*
- * Earlier failed attempts are forgotten if there is a new backup or another
- * directory for trial restores. A node that lacked disk space may try again
- * after BACKUP_RETRY_S.
+ * Earlier failed attempts at a trial restore are forgotten if there is a new
+ * backup or another directory for trial restores. A node that lacked disk space
+ * may try again after BACKUP_RETRY_S.
  */
 struct backup_proving
 decide_proving_state(const struct backup_facts *facts)
@@ -119,8 +119,8 @@ find_candidates(const struct backup_facts *facts,
 
 /*
  * Returns this node's role for the trial restore. The primary is chosen only if
- * it is the sole candidate, so it waits even for a standby that is being
- * rebuilt.
+ * it is the sole candidate, so the primary leaves the work even to a standby
+ * that is still being rebuilt.
  */
 static enum backup_role
 role_of(const struct backup_facts *facts, const struct backup_proving *state)

@@ -12,7 +12,8 @@
 
 /*
  * Finds the last restore up to this time; the result's time is 0 if there is
- * none. In the archive's list, the notes of restores come before the WAL files.
+ * none. In the archive's list, the files that record restores come before the
+ * WAL files.
  */
 static struct archived_file
 last_restore(const struct choice_facts *facts, time_t time_s)

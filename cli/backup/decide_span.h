@@ -18,10 +18,10 @@ struct wal_ends;
 struct choice_facts {
 	const struct backup_catalog *catalog;
 	const struct archived_wal *archive;
-	unsigned release; /* release number of openGauss */
+	unsigned release; /* the release number of the installed openGauss */
 	/*
-	 * The time of the last restore, or 0. The archive's own note of it may
-	 * be missing.
+	 * The time of the last restore, or 0. It is passed separately, because
+	 * the file that records that restore in the archive may be missing.
 	 */
 	time_t last_restore_s;
 	time_t time_s, now_s;
@@ -39,13 +39,19 @@ enum choice_verdict {
 	CHOICE_FUTURE,
 	CHOICE_TOO_EARLY,
 	/*
-	 * All backups before the time may contain commits that a restore has
-	 * since removed.
+	 * All backups before the requested time may contain commits that a
+	 * restore has since removed.
 	 */
 	CHOICE_AFTER_RESTORE,
-	/* The archive lacks a WAL file between the backup and the time. */
+	/*
+	 * The archive lacks a WAL file between the backup and the requested
+	 * time.
+	 */
 	CHOICE_AFTER_GAP,
-	/* A restore discarded the WAL of that time before it was archived. */
+	/*
+	 * A restore discarded the WAL of the requested time before it was
+	 * archived.
+	 */
 	CHOICE_UNARCHIVED,
 };
 
@@ -66,8 +72,8 @@ struct backup_choice decide_restore_backup(const struct choice_facts *facts);
 enum span_limit {
 	SPAN_LIMIT_PRESENT,
 	SPAN_LIMIT_GAP,     /* a WAL file is missing */
-	SPAN_LIMIT_RESTORE, /* the database was restored then */
-	SPAN_LIMIT_BACKUP,  /* the next span has a better backup */
+	SPAN_LIMIT_RESTORE, /* the database was restored at the span's end */
+	SPAN_LIMIT_BACKUP,  /* the next span uses a preferable backup */
 };
 
 struct backup_span {

@@ -14,8 +14,8 @@
 #define THREADS_MAX 8
 
 /*
- * Uses half of the processors, within the limits, so that the other half
- * remains for the server.
+ * Lets gs_probackup use half of the processors, within fixed limits, so that
+ * the other half remains for the server.
  */
 const char *
 probackup_threads_option(char ret_option[PROBACKUP_OPTION_MAX])

@@ -18,7 +18,8 @@ struct acceptances {
 	struct acceptance {
 		/* May be an id that only a newer GaussHA version knows. */
 		char id[FINDING_ID_MAX];
-		char origin[128]; /* when and by whom it was accepted */
+		/* When and by whom the finding was accepted. */
+		char origin[128];
 	} list[ACCEPTANCES_MAX];
 };
 
@@ -29,7 +30,10 @@ struct acceptances {
 bool acceptances_parse(const char *xml, size_t n,
     struct acceptances *ret_acceptances, struct why *why);
 bool acceptances_query(struct acceptances *ret_acceptances, struct why *why);
-/* Stores an acceptance, or removes it if origin is NULL. */
+/*
+ * Stores in the CIB that the finding with this id is accepted, or removes that
+ * property if "origin" is NULL.
+ */
 bool acceptances_store(const char *id, const char *origin, struct why *why);
 
 bool acceptances_have(const struct acceptances *acceptances, const char *id);
@@ -39,7 +43,7 @@ void acceptances_apply(
 
 /*
  * Returns false and sets *why if the finding with this id cannot be accepted.
- * With undo, fails only if the id is unknown.
+ * If "undo" is set, fails only if the id is unknown.
  */
 bool decide_acceptance(const struct acceptances *present, const char *id,
     bool undo, struct why *why);

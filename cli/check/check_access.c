@@ -24,8 +24,8 @@ trusts_a_node(const struct check_database *database)
 
 /*
  * Warns if any local user of a node can log in as the database's owner. That is
- * so if pg_hba.conf trusts the nodes' addresses and the parameter local_access
- * does not exclude other users.
+ * so if pg_hba.conf trusts the nodes' addresses and the resource parameter
+ * "local_access" does not exclude other users.
  */
 static void
 check_local_users(const struct examined_database *at)
@@ -134,7 +134,10 @@ find_lookalike(const struct check_database *database, char ret_address[64],
 		const char *host = database->peers[i].host;
 		size_t n = strlen(host);
 
-		/* Remove digits from the end, up to the dot or colon. */
+		/*
+		 * Try shorter addresses by removing digits from the end, up to
+		 * the last dot or colon.
+		 */
 		while (items_is_ip(host) && n > 1 &&
 		       strchr(DIGITS, host[n - 2]) != NULL) {
 			snprintf(ret_address, 64, "%.*s", (int)--n, host);

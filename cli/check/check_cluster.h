@@ -19,7 +19,10 @@ struct check_cluster {
 	bool is_there;
 	bool is_late; /* Pacemaker timed out, but may be running */
 	struct cib cib;
-	/* For each virtual IP, the node that has it as its own address. */
+	/*
+	 * For each virtual IP, the node that has the same IP as its own fixed
+	 * address.
+	 */
 	char vip_owners[CIB_THINGS_MAX][64];
 	/* For each virtual IP: its start has failed, and it runs nowhere. */
 	bool vip_has_failed[CIB_THINGS_MAX];

@@ -70,8 +70,9 @@ check_gateway_section(
 	static struct setting setting;
 
 	/*
-	 * Fill in valid values for all other settings; decide_check_corosync()
-	 * checks the real ones.
+	 * Fill in valid values for all settings outside of the gateway's
+	 * section, so that only that section is tested. decide_check_corosync()
+	 * checks their real values.
 	 */
 	config = *rows;
 	config.has_device = true;
@@ -144,7 +145,7 @@ list_nodes(const struct settings *settings, struct check_corosync *corosync)
 
 /*
  * Finds a new node that has the node id of a removed one. Pacemaker identifies
- * nodes by their id, so it calls the new node by the removed node's name.
+ * nodes by their id, so it gives the new node the removed node's name.
  */
 static void
 find_mistaken(const struct settings *settings, struct check_corosync *corosync)
@@ -354,7 +355,10 @@ read_attribute(const char *node, const char *attribute,
 	return ok;
 }
 
-/* Reads the attributes that this node's gaussha-quorumd maintains. */
+/*
+ * Reads the node attributes that this node's quorum device daemon,
+ * gaussha-quorumd, maintains.
+ */
 void
 check_observe_gateway(struct check_gateway *ret_gateway)
 {
@@ -513,8 +517,8 @@ decide_check_corosync_prefer_node(
 }
 
 /*
- * In this case the remedy is to add the third node, whereupon pcs removes
- * two_node.
+ * If the cluster still awaits its third node, the remedy is to add that node,
+ * whereupon pcs removes two_node.
  */
 bool
 decide_check_corosync_awaits_node(const struct check_facts *facts)

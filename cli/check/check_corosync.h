@@ -44,20 +44,30 @@ struct check_corosync {
 	long token_ms, consensus_ms, retransmits; /* totem's timeouts */
 	/* The tolerance for stalls that corosync.conf sets; 0 if none. */
 	unsigned file_tolerance_s;
-	/* settings_complete_tolerance_s() of the running Corosync and of
-	 * corosync.conf */
+	/*
+	 * The tolerance for stalls of the running Corosync and of
+	 * corosync.conf; 0 unless all their timers match it. See
+	 * settings_complete_tolerance_s().
+	 */
 	unsigned complete_s, file_complete_s;
 	long device_timeout_ms;
 	/* The ping timers of a knet link; 0 if unknown. */
 	long ping_interval_ms, ping_timeout_ms;
 	bool two_node, auto_tie_breaker, last_man_standing, allow_downscale;
-	enum known wait_for_all;        /* KNOWN_NOT if not configured */
-	char device[32];                /* quorum.device.model, or "" */
-	long device_votes;              /* -1 if not configured */
-	long sync_timeout_ms;           /* defaults to corosync's 30 s */
-	unsigned sbd_watchdog_s;        /* 0 if SBD does not run */
-	struct why section_error, hint; /* see check_gateway_section() */
-	/* The device's address and relay; "" if not configured. */
+	enum known wait_for_all; /* KNOWN_NOT if not configured */
+	char device[32];         /* quorum.device.model, or "" */
+	long device_votes;       /* -1 if not configured */
+	long sync_timeout_ms;    /* defaults to corosync's 30 s */
+	unsigned sbd_watchdog_s; /* 0 if SBD does not run */
+	/*
+	 * An error and a warning about the gateway's section of corosync.conf,
+	 * or ""; see check_gateway_section().
+	 */
+	struct why section_error, hint;
+	/*
+	 * The quorum device's gateway addresses and its option "relay"; "" if
+	 * not configured.
+	 */
 	char gateways[SETTINGS_VALUE_MAX], relay[16];
 };
 

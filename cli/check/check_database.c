@@ -149,7 +149,10 @@ try_gs_ctl(const struct instance *instance, struct check_database *database)
 	find_version(database);
 }
 
-/* Stores the settings that the rules outside of setting_table.h need. */
+/*
+ * Stores the server's settings that gaussha check needs besides those listed in
+ * setting_table.h.
+ */
 static void
 store_setting(const struct conf_entry *entry, void *context)
 {
@@ -467,9 +470,9 @@ check_hot_standby(const struct examined_database *at)
 }
 
 /*
- * Reports that the parameter uce_detection has no effect. It relies on the
- * crash report, which the server writes only with enable_ffic_log=on, to detect
- * memory errors.
+ * Reports that the resource parameter "uce_detection" has no effect. The
+ * detection of uncorrectable memory errors relies on the crash report, which
+ * the server writes only with enable_ffic_log=on.
  */
 static void
 check_crash_report(const struct examined_database *at)
@@ -569,7 +572,8 @@ suggest_rule(const struct examined_database *at, struct finding *finding,
 
 /*
  * Returns true if replconninfo may still name a removed node, which pg_hba.conf
- * must not trust again. Only the keeper knows this.
+ * must not trust again. Only the keeper knows whether the entry is that of a
+ * removed node.
  */
 static bool
 may_be_removed(const struct examined_database *at)

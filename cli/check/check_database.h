@@ -26,7 +26,11 @@ struct check_peer {
 	char host[64];
 	/* pg_hba.conf trusts the database's owner from this host. */
 	bool is_trusted;
-	unsigned obstacle; /* see hba_find_obstacle() */
+	/*
+	 * The number of an earlier line of pg_hba.conf that prevents this login
+	 * without a password, or 0; see hba_find_obstacle().
+	 */
+	unsigned obstacle;
 };
 
 /* Facts about an entry of cib.databases; both arrays have the same order. */
@@ -48,12 +52,19 @@ struct check_database {
 	unsigned uid;
 	/* The server's port, now and after a restart. */
 	unsigned port_now, port_next;
-	unsigned open_port; /* replconninfo_find_open_port() */
+	/*
+	 * A replication port that the packet filter does not protect, or 0; see
+	 * replconninfo_find_open_port().
+	 */
+	unsigned open_port;
 	bool gs_ctl_runs, gs_ctl_is_late;
 	struct why gs_ctl_why;
 	char gs_ctl_version[96];
-	unsigned version[2]; /* openGauss's; 0 if unknown */
-	/* The version string says Lite; not every Lite build does. */
+	/* openGauss's major and minor version; 0 if unknown. */
+	unsigned version[2];
+	/*
+	 * The version string contains "Lite". Some Lite builds omit that word.
+	 */
 	bool is_lite;
 	struct setting_facts settings;
 	char hot_standby[16], remote_read_mode[24], listen_addresses[256];
@@ -67,8 +78,12 @@ struct check_database {
 	} own_levels[8];
 	/* Why the server would reject a configuration file, or "". */
 	struct why refusal;
-	char recovery_slot[64]; /* see gauss/markers/restore_files.h; or "" */
-	unsigned npeers;        /* other nodes in replconninfo */
+	/*
+	 * The name of a replication slot that marks the instance as being
+	 * restored from an archive, or ""; see gauss/markers/restore_files.h.
+	 */
+	char recovery_slot[64];
+	unsigned npeers; /* other nodes in replconninfo */
 	/* The other nodes, followed by this node's own address. */
 	struct check_peer peers[PEERS_MAX + 1];
 	/* Used entries of peers: npeers, or npeers + 1 with this node. */
@@ -84,7 +99,7 @@ void check_observe_database(const struct cib_database *of,
 void decide_check_database(
     const struct check_facts *facts, unsigned i, struct findings *findings);
 
-/* The database under examination. */
+/* The database that gaussha check is examining. */
 struct examined_database {
 	const struct check_facts *facts;
 	const struct cib_database *of;
@@ -95,7 +110,10 @@ struct examined_database {
 /* The part of decide_check_database() that is in check_access.c. */
 void decide_check_access(const struct examined_database *at);
 
-/* Returns true if this value of local_access needs the packet filter. */
+/*
+ * Returns true if this value of the resource parameter "local_access" needs the
+ * packet filter.
+ */
 bool decide_check_database_has_filter(const char *local_access);
 
 /* Reads the settings of the archive, of logical slots and of replay. */

@@ -26,8 +26,9 @@ struct check_facts {
 	struct check_gateway gateway;
 	struct check_cluster cluster;
 	struct check_keeper keeper;
-	struct timeouts timeouts;  /* read only if a tolerance is set */
-	struct why timeouts_error; /* why timeouts is incomplete, or "" */
+	/* Read only if the cluster has a tolerance for stalls. */
+	struct timeouts timeouts;
+	struct why timeouts_error; /* why "timeouts" is incomplete, or "" */
 	struct check_database databases[CIB_THINGS_MAX];
 };
 

@@ -38,7 +38,7 @@ enum check_unit {
 
 struct check_version {
 	bool is_there;
-	bool is_late;     /* timed out */
+	bool is_late;     /* the program timed out */
 	char version[48]; /* "" if the program printed no version */
 };
 

@@ -94,8 +94,8 @@ check_observe_keeper(struct check_keeper *ret_keeper)
 }
 
 /*
- * Returns the list of nodes of the first database. It represents the cluster,
- * because all databases have the same keepers.
+ * Returns the first database's list of nodes. That list stands for the whole
+ * cluster, because all databases have the same keepers.
  */
 static const struct status_node *
 first_node(const struct check_keeper *keeper)
@@ -151,9 +151,10 @@ is_of_kind(const struct status_defect *defect, enum defect_kind kind)
 }
 
 /*
- * Returns true if gaussha check detects this node's defect by itself, so that
- * the keeper's finding can be skipped. gaussha check reads the local files
- * again, whereas the keeper's report is some seconds old.
+ * Returns true if gaussha check detects this node's defect (a reason why it
+ * could not serve or start again) by itself, so that the keeper's finding can
+ * be skipped. gaussha check reads the local files again, whereas the keeper's
+ * report is some seconds old.
  */
 static bool
 is_examined_here(
@@ -331,8 +332,8 @@ count_standbys(const struct check_facts *facts, unsigned i, const char *nodes)
 }
 
 /*
- * Reports parameters for a cluster of two nodes that remain after the cluster
- * has grown, or after gaussha survive.
+ * Reports resource parameters that suit only a cluster of two nodes, but are
+ * still set after the cluster has grown, or after gaussha survive.
  */
 static void
 check_pair_settings(
@@ -483,7 +484,10 @@ check_unrestarted(const struct check_keeper *keeper, struct findings *findings)
 		    "gaussha restart");
 }
 
-/* Returns the value of local_access in Pacemaker's configuration. */
+/*
+ * Returns the value of the resource parameter "local_access" in Pacemaker's
+ * configuration.
+ */
 static const char *
 find_local_access(const struct cib *cib, const char *database)
 {
@@ -494,8 +498,9 @@ find_local_access(const struct cib *cib, const char *database)
 }
 
 /*
- * Reports a node whose packet filter does not enforce local_access. If the
- * node's status names no filter, as before 0.5.0, the node has no filter rules.
+ * Reports a node whose packet filter does not enforce the resource parameter
+ * "local_access". If the node's status names no filter, as before 0.5.0, the
+ * node has no filter rules.
  */
 static void
 check_filter(const struct cib *cib, const char *database,

@@ -36,8 +36,10 @@ struct check_keeper {
 
 void check_observe_keeper(struct check_keeper *ret_keeper);
 
-/* Returns true if the keepers of all nnodes nodes are online, but still have no
- * majority. */
+/*
+ * Returns true if the keepers of all nodes (nnodes of them) are online, but
+ * still have no majority.
+ */
 bool decide_check_keeper_lacks_vote(
     const struct check_keeper *keeper, unsigned nnodes);
 

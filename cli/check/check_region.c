@@ -132,8 +132,10 @@ query_other_region(
 	}
 }
 
-/* An invalid parameter regions is ignored here, because the keeper reports
- * it. */
+/*
+ * An invalid value of the resource parameter "regions" is ignored here, because
+ * the keeper reports it.
+ */
 void
 check_observe_region(const struct instance *instance, const char *regions,
     struct check_region *ret_region)

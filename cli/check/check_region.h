@@ -59,15 +59,15 @@ struct check_region {
 };
 
 /*
- * Queries the servers of both regions. regions is the value of the resource's
- * parameter "regions".
+ * Queries the servers of both regions. The argument "regions" is the value of
+ * the resource's parameter "regions".
  */
 void check_observe_region(const struct instance *instance, const char *regions,
     struct check_region *ret_region);
 
 /*
- * Adds the findings about the link between the regions. database is the name of
- * the resource.
+ * Adds the findings about the link between the regions. The argument "database"
+ * is the name of the resource.
  */
 void decide_check_region(const struct check_region *region,
     const char *database, const char *owner, const char *datadir,

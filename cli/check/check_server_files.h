@@ -19,13 +19,18 @@ struct instance;
 #define CHECK_MISSING_MAX 5
 
 struct check_server_files {
-	struct defect start, tls; /* see gauss/settings/requirements.h */
+	/*
+	 * What would prevent the server's next start, and what is wrong with
+	 * its TLS files; see gauss/settings/requirements.h.
+	 */
+	struct defect start, tls;
 	/*
 	 * Path of the socket file if it was deleted while the server listens.
 	 */
 	char lost_socket[256];
-	bool has_single_log;  /* logging_collector is off */
-	bool has_wide_socket; /* see struct server_settings */
+	bool has_single_log; /* logging_collector is off */
+	/* Other users than the owner can connect to the Unix socket. */
+	bool has_wide_socket;
 	/* a part of GAUSSHOME or of its path that other users can change, or ""
 	 */
 	char loose_program[256];
@@ -40,8 +45,8 @@ void check_observe_server_files(
     const struct instance *instance, struct check_server_files *ret_files);
 
 /*
- * Adds the findings about the server's files. database is the name of the
- * resource.
+ * Adds the findings about the server's files. The argument "database" is the
+ * name of the resource.
  */
 void decide_check_server_files(const struct check_server_files *files,
     const char *database, const char *owner, const char *datadir,
@@ -70,9 +75,11 @@ struct server_settings {
 	char listen_addresses[CONF_VALUE_MAX];
 };
 
-/* Reads the settings of postgresql.conf that create, adopt and check have in
- * common. Returns false if the file cannot be read. Then no flag is set, and
- * nothing counts as configured. */
+/*
+ * Reads the settings of postgresql.conf that gaussha create, adopt and check
+ * all examine. Returns false if the file cannot be read. Then no flag is set,
+ * and nothing counts as configured.
+ */
 bool server_settings_read(
     const struct instance *instance, struct server_settings *ret_settings);
 

@@ -284,8 +284,9 @@ decide_timeouts_defaults_suffice(unsigned tolerance_s)
 }
 
 /*
- * A short timeout is not raised if the defaults suffice for the new tolerance,
- * because the administrator must then have lowered it on purpose.
+ * A short timeout is not raised if the default timeouts suffice for the new
+ * tolerance for stalls, because the administrator must then have lowered that
+ * timeout on purpose.
  */
 unsigned
 decide_timeouts_goal_s(
@@ -398,9 +399,10 @@ tolerated_stall_s(const struct check_corosync *corosync)
 }
 
 /*
- * Reports a fence_gaussha with mode=gate and no pcmk_off_timeout. The check is
- * skipped if the tolerance needs more than the default timeouts, because the
- * device then needs longer than the 5 s that the remedy sets.
+ * Reports a fence_gaussha resource with mode=gate and no pcmk_off_timeout. The
+ * check is skipped if the tolerance for stalls needs more than the default
+ * timeouts, because the device then needs longer than the 5 s that the remedy
+ * sets.
  */
 static void
 check_gate(const struct check_facts *facts, struct findings *findings)
@@ -416,9 +418,11 @@ check_gate(const struct check_facts *facts, struct findings *findings)
 		    "pcs stonith update %s pcmk_off_timeout=5", gate);
 }
 
-/* Suggests a tolerance of twice the longest observed stall.  This is only a
- * note, because a site may prefer a quick failover, or may have removed the
- * cause. */
+/*
+ * Suggests a tolerance for stalls of twice the longest observed stall. The
+ * finding is not a warning, because a site may prefer a quick failover, or may
+ * have removed the cause.
+ */
 static void
 check_stall(const struct check_facts *facts, struct findings *findings)
 {

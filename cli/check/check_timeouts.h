@@ -54,18 +54,24 @@ struct timeouts {
 unsigned decide_timeouts_default_s(enum timeout_kind kind);
 
 /*
- * Returns the value that the timeout needs when the tolerance changes from
- * old_s to new_s, or 0 to keep its value. A timeout is lowered only if it still
- * has the value that was set for the old tolerance.
+ * Returns the value that the timeout needs when the tolerance for stalls
+ * changes from old_s to new_s, or 0 to keep its value. A timeout is lowered
+ * only if it still has the value that was set for the old tolerance.
  */
 unsigned decide_timeouts_goal_s(
     const struct timeout *timeout, unsigned old_s, unsigned new_s);
 
-/* Returns the first timeout that is too short for the tolerance, or NULL. */
+/*
+ * Returns the first timeout that is too short for the tolerance for stalls, or
+ * NULL.
+ */
 const struct timeout *decide_timeouts_find_short(
     const struct timeouts *timeouts, unsigned tolerance_s);
 
-/* Returns true if all default timeouts are long enough for this tolerance. */
+/*
+ * Returns true if all default timeouts are long enough for this tolerance for
+ * stalls.
+ */
 bool decide_timeouts_defaults_suffice(unsigned tolerance_s);
 
 /* Reads the timeouts from Pacemaker's configuration and from this node's

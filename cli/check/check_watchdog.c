@@ -371,8 +371,9 @@ check_reserve(const struct cib_database *of, const struct host_watchdog *host,
 }
 
 /*
- * Reports that the running keeper uses an unfit watchdog, which a keeper of an
- * older GaussHA version may do. Returns true if it has added a finding.
+ * Reports that the running keeper uses a watchdog that cannot be trusted to
+ * reset the node, which a keeper of an older GaussHA version may do. Returns
+ * true if it has added a finding.
  */
 static bool
 check_in_use(const struct cib_database *of, const struct host_watchdog *host,
@@ -395,8 +396,11 @@ check_in_use(const struct cib_database *of, const struct host_watchdog *host,
 	return false;
 }
 
-/* Returns true if watchdog_device could name an unfit device after a boot.  The
- * kernel numbers the devices in the order in which their drivers load. */
+/*
+ * Returns true if the resource parameter "watchdog_device" could name an
+ * unsuitable device after a boot. The kernel numbers the devices in the order
+ * in which their drivers load.
+ */
 static bool
 may_be_renumbered(
     const struct cib_database *of, const struct host_watchdog *all)

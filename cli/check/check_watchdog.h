@@ -25,10 +25,14 @@ struct findings;
 #define HOST_WATCHDOG_ALIAS "gaussha-softdog"
 
 struct host_watchdog {
-	struct watchdog_survey survey; /* all devices */
-	unsigned goal_s, limit_s;      /* see decide_watchdog_trust_order() */
-	bool knows_modules;            /* the following members are valid */
-	bool can_load;                 /* modprobe is able to load softdog */
+	struct watchdog_survey survey; /* all watchdog devices of the host */
+	/*
+	 * The preferred and the longest time until the watchdog resets the
+	 * host.
+	 */
+	unsigned goal_s, limit_s;
+	bool knows_modules; /* the following members are valid */
+	bool can_load;      /* modprobe is able to load softdog */
 	/* softdog would be loaded with soft_noboot or a similar option. */
 	bool loads_disarmed;
 	bool is_blacklisted; /* modules-load.d would skip softdog */
@@ -60,7 +64,8 @@ void decide_host_watchdog(const struct host_watchdog *host,
 /* The watchdog of a database resource. */
 struct check_watchdog {
 	/*
-	 * The device of watchdog_device, unless that parameter has its default.
+	 * The watchdog that the resource parameter "watchdog_device" names,
+	 * unless that parameter has its default.
 	 */
 	struct watchdog_survey named;
 	/* Why the local keeper rejects the device, or "". */
@@ -78,7 +83,10 @@ void watchdog_observe_host(struct host_watchdog *ret_host);
  * lease=watchdog will work here. */
 bool watchdog_is_available(struct host_watchdog_verdict *ret_verdict);
 
-/* Sets the timeouts that a watchdog device must support for this tolerance. */
+/*
+ * Sets the timeouts that a watchdog device must support for this tolerance for
+ * stalls.
+ */
 void watchdog_assume_tolerance(
     struct host_watchdog *host, unsigned tolerance_s);
 

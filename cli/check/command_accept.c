@@ -21,8 +21,8 @@ struct accept {
 
 /*
  * Returns true for "gaussha accept command_interrupted". That command deletes
- * the stored marks of interrupted commands instead of silencing the finding, so
- * that the next interrupted command is still reported.
+ * the stored records of interrupted commands instead of silencing the finding,
+ * so that the next interrupted command is still reported.
  */
 static bool
 forgets_commands(const struct arguments *arguments)
@@ -80,7 +80,9 @@ act(void *state, const struct driver_step *step, struct why *why)
 	    arguments->undo ? NULL : origin, why);
 }
 
-/* Each id is a separate cluster property, so concurrent commands need no lock.
+/*
+ * Each accepted finding is a separate cluster property, so concurrent commands
+ * need no lock.
  */
 static const struct driver_command command = {
 	.name = "accept",

@@ -23,7 +23,10 @@
 #define TRIAL_RELEASE_PARTS(release)                                           \
 	(release) / 1000000, (release) / 1000 % 1000, (release) % 1000
 
-/* The result of a trial start.  If all programs start, only release is set. */
+/*
+ * The result of running openGauss's programs with --version. If all of them
+ * start, only the member "release" is set.
+ */
 struct trial_start {
 	/* The first program that does not start, or NULL. */
 	const char *program;

@@ -19,7 +19,7 @@ enum known logind_property(const char *output);
 
 /*
  * Returns whether logind removes semaphores at logout. in_force is the
- * RemoveIPC that logind reports, and configured is the value in its files. If
+ * RemoveIPC that logind reports, and "configured" is the value in its files. If
  * logind does not run, nothing removes semaphores.
  */
 enum known logind_decide(enum known in_force, bool runs, enum known configured);

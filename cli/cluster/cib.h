@@ -54,7 +54,11 @@ struct cib_database {
 	bool wants_one_standby; /* sync_standbys=1 */
 	bool is_lite;           /* mode=lite */
 	bool is_released;       /* release=true */
-	unsigned restored_s;    /* the value of the parameter "restored" */
+	/*
+	 * The time of the last gaussha restore, from the resource parameter
+	 * "restored".
+	 */
+	unsigned restored_s;
 	char uce_detection[16]; /* "" if not set */
 	char local_access[16];  /* "" if not set */
 	char replication_access[256];
@@ -80,14 +84,19 @@ struct cib_database {
 
 struct cib_vip {
 	char name[CIB_NAME_MAX];
-	/* Name of its group, or its own name if it has none. */
+	/*
+	 * The name of the virtual IP's resource group, or its own name if it is
+	 * in no group.
+	 */
 	char whole[CIB_NAME_MAX];
 	char ip[CIB_NAME_MAX];
 	bool is_disabled;
 };
 
-/* A constraint that ties "what" to "with": a colocation, or an order in which
- * "what" starts second. */
+/*
+ * A constraint that ties the resource "what" to the resource "with": a
+ * colocation, or an order in which "what" starts second.
+ */
 struct cib_bond {
 	char what[CIB_NAME_MAX], with[CIB_NAME_MAX];
 	bool is_order;
@@ -129,13 +138,17 @@ struct cib {
  */
 bool cib_add(const char *xml, size_t n, struct cib *cib, struct why *why);
 
-/* Returns true and sets *why if an upgrade of openGauss is neither committed
- * nor undone. database: "" for any. */
+/*
+ * Returns true and sets *why if an upgrade of openGauss is neither committed
+ * nor undone. If "database" is "", all databases are checked.
+ */
 bool cib_has_open_upgrade(
     const struct cib *cib, const char *database, struct why *why);
 
-/* Returns false and sets *why if one of the parameters in the bit mask params
- * is invalid. */
+/*
+ * Returns false and sets *why if one of the parameters in the bit mask "params"
+ * is invalid.
+ */
 bool cib_has_valid(
     const struct cib_database *resource, uint64_t params, struct why *why);
 
@@ -183,8 +196,10 @@ const struct cib_database *cib_query_database(
 bool cib_open_instance(const struct cib_database *resource,
     struct instance *ret_instance, struct why *ret_problem);
 
-/* Returns true if the database has run on this node.  It has not on a new node,
- * or on one that only votes. */
+/*
+ * Returns true if the database has run on this node. That is not so on a new
+ * node, or on a node that only votes.
+ */
 bool cib_database_has_run(const struct cib_database *resource);
 
 #endif

@@ -152,7 +152,10 @@ settings_lists(const struct settings *settings, const char *node)
 	return false;
 }
 
-/* Link numbers can have gaps, and need not start with 0. */
+/*
+ * Counts the addresses of all possible links, because link numbers can have
+ * gaps, and need not start with 0.
+ */
 unsigned
 settings_links(const struct settings *settings)
 {

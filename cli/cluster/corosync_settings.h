@@ -78,7 +78,7 @@ size_t settings_count(const struct settings *settings, const char *prefix);
 _Static_assert(TOLERANCE_MIN_S == 2 && TOLERANCE_MAX_S == 120,
     "the text has the same range");
 
-/* Parses a tolerance as a user types it: "30" or "30s". */
+/* Parses a tolerance for stalls as a user types it: "30" or "30s". */
 bool settings_parse_tolerance(const char *text, unsigned *ret_seconds);
 
 /*

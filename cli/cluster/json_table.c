@@ -89,7 +89,7 @@ static bool fill_structure(struct json_storage *storage,
 
 /*
  * Converts a JSON array to a linked list, and stores the pointer to its first
- * element at link.
+ * element at the address "link".
  */
 static bool
 fill_list(struct json_storage *storage, const struct json_table *table,

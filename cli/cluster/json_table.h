@@ -41,7 +41,7 @@ struct json_row {
  * list must begin with a pointer to the next element.
  */
 struct json_table {
-	size_t size; /* of the structure */
+	size_t size; /* size of the structure */
 	const struct json_row *rows;
 	size_t nrows;
 };
@@ -57,14 +57,17 @@ struct json_table {
 	    int64_t: JSON_ROW_NUMBER,                                          \
 	    const char *: JSON_ROW_TEXT)
 
-/* The rows for the members of "struct tag". */
+/* These macros define the table's rows for the members of "struct tag". */
 #define JSON_VALUE_ROW(tag, member)                                            \
 	{ #member, JSON_KIND_OF(tag, member), offsetof(struct tag, member), NULL }
 #define JSON_ELEMENT_ROW(tag, member)                                          \
 	{ NULL, JSON_KIND_OF(tag, member), offsetof(struct tag, member), NULL }
 #define JSON_HAS_ROW(tag, member)                                              \
 	{ #member, JSON_ROW_HAS, offsetof(struct tag, has.member), NULL }
-/* For a member of type struct OF, which the table OF_table describes. */
+/*
+ * Defines the row for a member that is itself a structure, "struct of". The
+ * table named of_table describes that structure.
+ */
 #define JSON_OBJECT_ROW(tag, member, of)                                       \
 	{ #member,                                                             \
 	  _Generic(((struct tag *)0)->member, struct of: JSON_ROW_OBJECT),     \

@@ -70,7 +70,7 @@ struct status_node {
 	int64_t id;
 	const char *name; /* "" before the first report */
 	const char *presence;
-	const char *version; /* of GaussHA */
+	const char *version; /* the node's GaussHA version */
 	const char *zone;
 	/* How many gateways reply, as "1 of 2"; "" if none is pinged. */
 	const char *gateway;
@@ -89,12 +89,12 @@ struct status_node {
 	bool inconsistent, could_serve;
 	struct status_defect defect;
 	/*
-	 * The settings changed by gaussha set whose former values the server
-	 * needed in order to start, or "".
+	 * The settings whose change by gaussha set had to be reverted so that
+	 * the server could start, or "".
 	 */
 	const char *started_without;
 
-	/* Replication. */
+	/* The following members describe the node's replication. */
 	const char *application_name;
 	const char *address;
 	const char *peers; /* the addresses in its replconninfo */
@@ -107,16 +107,21 @@ struct status_node {
 	int64_t rebuild_errors;    /* changes with each failed rebuild */
 	int64_t wal_kept_mb;
 
-	/* Promotions and restarts. */
+	/* The following members concern promotions and restarts. */
 	const char *objection; /* why the node could not be promoted, or "" */
 	const char *unlike_primary;
 	bool has_grant, never_promoted, promoted_last;
 	bool can_drain;
-	int64_t draining; /* transactions that a switchover waits for */
+	/*
+	 * The number of running transactions that gaussha switchover --wait
+	 * still waits for.
+	 */
+	int64_t draining;
 	const char *task;
 
 	/* Facts that the keeper reads only every few seconds, in a "survey". */
-	int64_t survey; /* the serial number of the last survey */
+	/* Counts how often the keeper has read these facts. */
+	int64_t survey;
 	int64_t configuration_hash;
 	/* Names of changed settings that need a restart. */
 	const char *waits_for_restart;
@@ -171,8 +176,8 @@ struct status_record {
 	bool held; /* promotions are paused */
 	bool held_by_person, held_by_maintenance, leases_count;
 	/*
-	 * With mode=lite, a failover has happened, and the next needs gaussha
-	 * rearm.
+	 * With mode=lite: a failover has happened, and no further one is
+	 * allowed until gaussha rearm.
 	 */
 	bool spent;
 };
@@ -187,7 +192,7 @@ struct status_promotion {
 /* The forecast: what would happen if the primary's node failed now. */
 struct status_outlook {
 	bool safe;
-	const char *node; /* the successor, or "" */
+	const char *node; /* the node that would be promoted, or "" */
 	const char *sentence;
 	int64_t replay_ms;
 	/* Expected duration of the failover; 0 if unknown. */
@@ -251,7 +256,10 @@ struct status_service {
  */
 struct status_side {
 	const char *name, *stance;
-	/* Its primary, or its standby that streams from the other region. */
+	/*
+	 * The region's primary, or its standby that streams from the other
+	 * region.
+	 */
 	const char *head;
 	int64_t turn, nodes, streaming;
 };
@@ -268,8 +276,10 @@ struct status_region {
 	} has;
 };
 
-/* Describes a failover that promoted another node than the forecast had
- * named. */
+/*
+ * Describes a failover that promoted another node than the keepers had
+ * predicted.
+ */
 struct status_passed_over {
 	const char *sentence;
 };
@@ -277,7 +287,10 @@ struct status_passed_over {
 struct status_database {
 	const struct status_database *next;
 	const char *name;
-	/* An agent on this node has registered the database since the boot. */
+	/*
+	 * The resource agent on this node has registered the database with the
+	 * keeper since the boot.
+	 */
 	bool registered;
 	bool retains_peer; /* replconninfo names only a removed node */
 	const struct status_node *nodes;
@@ -300,10 +313,11 @@ struct status_database {
 	const struct status_text *remarks;
 	const struct status_text *virtual_ips;
 	struct {
-		bool wish; /* a switchover is in progress */
+		/* The key is sent while a switchover is in progress. */
+		bool wish;
 		bool lost_monitor, loss_limit, last_loss, metadatabase, backup;
 		bool wal, service, region;
-		bool findings, retains_peer; /* since 0.7.0 */
+		bool findings, retains_peer; /* keys sent since GaussHA 0.7.0 */
 	} has;
 };
 

@@ -26,7 +26,7 @@
 const char *
 pacemaker_read_status(struct why *why)
 {
-	/* Pacemaker before 2.0.3 has only the second option. */
+	/* Pacemaker before 2.0.3 knows only --as-xml. */
 	static const char *const options[] = { "--output-as=xml", "--as-xml" };
 	static char text[STATUS_MAX];
 	static struct run tool;
@@ -130,8 +130,8 @@ pacemaker_await_idle(int64_t timeout_ms, struct why *why)
 }
 
 /*
- * How long the CIB must stay unchanged. This is longer than a keeper delays the
- * update of a node attribute.
+ * How long the CIB must stay unchanged to count as quiet. This is longer than
+ * the time by which a keeper delays the update of a node attribute.
  */
 #define QUIET_MS 3000
 

@@ -29,9 +29,9 @@ bool selection_open(
 
 /* Why selection_open() found no database of this name. */
 enum selection_error {
-	/* the name is fine, or the keeper does not answer */
+	/* The database exists, or the keeper does not answer. */
 	SELECTION_ERROR_NONE,
-	SELECTION_ERROR_IS_NODE, /* it is the name of a node */
+	SELECTION_ERROR_IS_NODE, /* the name is that of a node */
 	SELECTION_ERROR_UNKNOWN,
 };
 

@@ -202,8 +202,11 @@ status_lookup_replayed(
 
 	if (standby != NULL)
 		(void)lsn_parse(standby->replayed, &known);
-	/* If the standby has replayed all its WAL, its own report may be newer
-	 * than the primary's. */
+	/*
+	 * If the standby has replayed all its WAL, the position that the
+	 * standby reports may be newer than the one that the primary reports
+	 * for it.
+	 */
 	if (status_lookup_lsn(node, &end) && node->replayed_all &&
 	    lsn_cmp(known, end) < 0)
 		known = end;

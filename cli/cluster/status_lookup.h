@@ -65,7 +65,10 @@ const char *status_lookup_primary_name(const struct status_database *database);
 /* Returns the newest GaussHA version among the online keepers, or "". */
 const char *status_lookup_newest(const struct status_database *database);
 
-/* Returns true if the node runs a GaussHA version older than "release". */
+/*
+ * Returns true if the node runs a GaussHA version older than the argument
+ * "release".
+ */
 bool status_lookup_is_older(
     const struct status_node *node, const char *release);
 

@@ -198,7 +198,7 @@ nodes_change_parse(const char *operand, const char *addresses,
 
 /* The command's actions, in the order in which they run. */
 enum change_action {
-	AUTHORISE = 1, /* pcs host auth, needed to examine the server */
+	AUTHORISE = 1, /* runs pcs host auth, needed to examine the server */
 	PRINT_NOTES,
 	PREPARE, /* runs one of the plan's first npreparing steps */
 	NOTE_REMOVAL,
@@ -212,7 +212,7 @@ struct change_run {
 	const char *password;
 	struct nodes_facts facts;
 	struct nodes_plan plan;
-	bool has_begun; /* the cluster may have changed */
+	bool has_begun; /* this command may have changed the cluster */
 };
 
 /* Observes the cluster and makes the plan.  It runs again after the

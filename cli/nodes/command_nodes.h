@@ -28,13 +28,17 @@ enum nodes_result {
 	NODES_FAILED,
 };
 
-/* Parses NAME or NAME=ADDRESS,ADDRESS; addresses is the option --addr. */
+/*
+ * Parses NAME or NAME=ADDRESS,ADDRESS; the argument "addresses" is the value of
+ * the option --addr.
+ */
 bool nodes_change_parse(const char *operand, const char *addresses,
     struct cluster_node *ret_node, struct why *why);
 
 /*
  * Plans the addition or removal of a node, and carries it out with --apply.
- * password is that of hacluster, or "" to read it when it is needed.
+ * "password" is the password of the user hacluster, or "" to read it when it is
+ * needed.
  */
 enum nodes_result nodes_change(const struct arguments *arguments,
     const struct nodes_request *request, const char *password, struct why *why);

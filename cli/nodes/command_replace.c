@@ -97,7 +97,7 @@ find_lost_address(const struct status_database *database,
 	/*
 	 * replconninfo has no unknown address. So either the new machine keeps
 	 * the old address, or replconninfo was already changed: in both cases
-	 * from equals to.
+	 * the old address (ret_from) is set to the new one ("to").
 	 */
 	if (ret_from[0] == '\0' &&
 	    (old != NULL || replace_plan_missing(database, to) == NULL))
@@ -326,14 +326,18 @@ print_rest(
 enum replace_action {
 	CHANGE_PEERS = 1,
 	REMOVE_NODE,
-	RUN_REST, /* a step of replace_plan.rest */
+	/*
+	 * Runs a step of replace_plan.rest, which completes a removal that pcs
+	 * has only begun.
+	 */
+	RUN_REST,
 	FORGET_NODE,
 };
 
 /* The first half of the command, which removes the lost node. */
 struct removal {
 	const struct arguments *arguments;
-	char password[PASSWORD_MAX]; /* of --password-file, or "" */
+	char password[PASSWORD_MAX]; /* from --password-file, or "" */
 	bool is_open;
 	struct selection selection;
 	struct replace_options options;

@@ -29,17 +29,21 @@ struct replace_plan {
 	 */
 	char from[64], to[64];
 	/*
-	 * True if the nodes enforce local_access with the packet filter. The
-	 * keepers then add the new address to the database's configuration
-	 * themselves, once the new node has the filter's rules too.
+	 * True if the nodes enforce the resource parameter "local_access" with
+	 * the packet filter. The keepers then add the new address to the
+	 * database's configuration themselves, once the new node has the
+	 * filter's rules too.
 	 */
 	bool is_filtered;
-	/* Commands for root on a remaining node: removal removes the lost node,
-	 * and last adds the new machine once it is prepared. */
+	/*
+	 * Commands for root on a remaining node: the plan "removal" removes the
+	 * lost node, and the plan "last" adds the new machine once it is
+	 * prepared.
+	 */
 	struct plan removal, last;
 	/*
-	 * The steps that replace "removal" if pcs has already changed
-	 * corosync.conf.
+	 * The steps that run instead of the plan "removal" if pcs has already
+	 * removed the node from corosync.conf.
 	 */
 	struct plan rest;
 };

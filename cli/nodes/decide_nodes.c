@@ -80,8 +80,10 @@ check_resource(const struct nodes_database *database, struct why *why)
 {
 	const struct cib_database *resource = &database->resource;
 
-	/* The parameters must be valid, because a new node has no earlier valid
-	 * values to fall back on. */
+	/*
+	 * The resource's parameters must be valid, because a new node has no
+	 * earlier valid values to fall back on.
+	 */
 	if (!cib_has_valid(resource, ~params_set_of("metadatabase"), why))
 		return false;
 	if (resource->is_lite || resource->never_rebuilds)
@@ -338,9 +340,9 @@ decide_nodes_may_remove(const struct nodes_facts *facts, struct why *why)
 
 /*
  * Unlike a removal, a replacement is allowed even if too few standbys remain,
- * or if the keepers' record still has synchronous rules of an earlier primary.
- * The current primary has all commits made under those rules, and may need the
- * new standby before it can drop the rules.
+ * or if the keepers' record still lists the synchronous standbys of an earlier
+ * primary. The current primary has all commits of that earlier one, and may
+ * need the new standby before it can drop that list.
  */
 bool
 decide_nodes_may_replace(const struct nodes_facts *facts, struct why *why)
@@ -376,7 +378,7 @@ decide_nodes_may_add_next(const struct nodes_facts *facts, struct why *why)
 	return true;
 }
 
-/* The default of the parameter sync_standbys. */
+/* The default of the resource parameter "sync_standbys". */
 #define USUAL_SYNC_STANDBYS 2
 
 static void
@@ -471,8 +473,10 @@ plan_device(const struct nodes_facts *facts, struct nodes_plan *plan)
 	    "Wait until the gateway answers on every node");
 }
 
-/* Begins a step that changes a parameter.  That is only safe while Pacemaker is
- * idle and has no failed action, so a wait is added first. */
+/*
+ * Begins a step that changes a resource parameter. That is only safe while
+ * Pacemaker is idle and has no failed action, so a wait is added first.
+ */
 static void
 begin_update(const struct cib_database *resource, const char *why,
     struct nodes_plan *plan)
@@ -557,7 +561,10 @@ plan_settings_of_pair(const struct nodes_facts *facts,
 	if (resource->is_lite || database->ncopies != 2 ||
 	    database->clone_max == 2)
 		return;
-	/* Removing a node that never joined must not lower sync_least. */
+	/*
+	 * Removing a node that never joined must not set sync_least=0, which
+	 * would let the primary commit without a standby.
+	 */
 	if (!facts->is_listed && !facts->is_leaving) {
 		if (!resource->sync_least.is_set)
 			plan_note(&plan->script,

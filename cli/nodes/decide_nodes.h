@@ -25,7 +25,9 @@
 enum nodes_device {
 	NODES_DEVICE_NONE,
 	NODES_DEVICE_GATEWAY,
-	/* Another kind of device, which is never changed. */
+	/*
+	 * A quorum device of another model than GaussHA's; it is never changed.
+	 */
 	NODES_DEVICE_FOREIGN,
 };
 
@@ -49,7 +51,7 @@ struct nodes_database {
 	long wal_senders;   /* max_wal_senders on this node */
 	uint32_t release, size_mb;
 
-	/* About the node that joins or leaves. */
+	/* The following members describe the node that joins or leaves. */
 	bool may_be_synchronous, runs, is_ready;
 	/* The node may have commits that the primary lacks. */
 	bool has_own_commits;
@@ -70,9 +72,9 @@ struct nodes_server {
 
 struct nodes_facts {
 	struct cluster_node node;
-	bool is_listed;  /* in this node's corosync.conf */
+	bool is_listed;  /* the node is listed in the local corosync.conf */
 	bool was_listed; /* Pacemaker or pcs still remembers the node */
-	bool is_leaving; /* this node has begun to remove it */
+	bool is_leaving; /* the local node has begun to remove that node */
 	bool is_self, is_online, is_unclean;
 	bool has_other_address; /* corosync.conf lacks the typed address */
 	/* Another node or a resource that has the same address, or "". */
@@ -101,8 +103,8 @@ struct nodes_facts {
 	struct why device_obstacle;
 
 	/*
-	 * The change is part of gaussha replace, so the cluster's size is
-	 * restored.
+	 * The change is part of gaussha replace, so the cluster will have its
+	 * present number of nodes again.
 	 */
 	bool is_replacement;
 	unsigned ndatabases;
@@ -115,7 +117,11 @@ enum nodes_action {
 	 */
 	NODES_RUN,
 	NODES_SET_VOTES,
-	NODES_FORGET, /* repeats the step's crm_node until it has an effect */
+	/*
+	 * Runs the step's crm_node command, and repeats it until Pacemaker has
+	 * forgotten the node.
+	 */
+	NODES_FORGET,
 	NODES_AWAIT_DEVICE,
 	NODES_AWAIT_COPY,
 	NODES_AWAIT_NO_FAILURE,
@@ -126,11 +132,12 @@ enum nodes_action {
 struct nodes_plan {
 	struct plan script;
 	enum nodes_action actions[PLAN_STEPS_MAX]; /* one for each step */
-	unsigned votes;                            /* for NODES_SET_VOTES */
+	/* The quorum device's votes, for NODES_SET_VOTES. */
+	unsigned votes;
 	/*
-	 * The number of preparing steps. After them the plan must be made
-	 * again, because the primary may have moved to the leaving node
-	 * meanwhile.
+	 * How many of the plan's first steps only prepare the change. After
+	 * them the plan must be made again, because the primary may have moved
+	 * to the leaving node meanwhile.
 	 */
 	unsigned npreparing;
 	bool allows_lone_primary; /* the plan sets sync_least=0 */

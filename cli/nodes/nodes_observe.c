@@ -221,8 +221,10 @@ count_others(const struct status_database *status, struct nodes_facts *facts,
 		database->nstandbys++;
 		database->nstreaming += streams(status, name, &state);
 	}
-	/* If none of the other nodes is the primary now, one of the counted
-	 * standbys will be. */
+	/*
+	 * If the primary is not among the other nodes, one of the counted
+	 * standbys will be promoted, so count one standby less.
+	 */
 	if (!items_have(facts->others, database->primary) &&
 	    database->nstandbys > 0)
 		database->nstandbys--;
@@ -255,10 +257,10 @@ read_keeper_facts(const struct status_database *status,
 	const struct status_node *node = status_lookup_node(status, name);
 
 	/*
-	 * The keepers form their first view only with all nodes of
-	 * corosync.conf, so the view is inactive while a new node has not
-	 * started. Trust the reported primary in that case too, so that such a
-	 * node can be removed.
+	 * The keepers first agree on their membership (the "view") only when
+	 * all nodes of corosync.conf are present, so the view is inactive while
+	 * a new node has not started. Trust the reported primary in that case
+	 * too, so that such a node can be removed.
 	 */
 	if (view->active || (facts->is_listed && node == NULL))
 		TEXT_COPY(

@@ -25,9 +25,9 @@ bool nodes_status_parse(const char *xml, size_t n,
     struct nodes_pacemaker *ret_pacemaker, struct why *why);
 
 /*
- * Fills in *database from status, which is that database in the keeper's
- * status, or NULL. facts->node, facts->others and database->resource must be
- * set already.
+ * Fills in *database from the argument "status", which is that database in the
+ * keeper's status, or NULL. facts->node, facts->others and database->resource
+ * must be set already.
  */
 void nodes_status_read(const struct status_database *status,
     struct nodes_facts *facts, struct nodes_database *database);
@@ -38,7 +38,10 @@ struct nodes_goal {
 	bool is_synchronous;
 };
 
-/* An await_reader whose context is a struct nodes_goal. */
+/*
+ * A callback for await_database_until() that tests whether the node has reached
+ * the awaited state. Its context is a struct nodes_goal.
+ */
 void nodes_status_awaited(const void *context,
     const struct status_database *status, struct awaited_state *ret_state);
 
@@ -64,8 +67,10 @@ struct nodes_request {
 bool nodes_observe(const struct nodes_request *request,
     struct nodes_facts *ret_facts, struct why *why);
 
-/* Returns true if pcs, Pacemaker or NODES_NOTE remembers the node. This
- * distinguishes a removed node from a mistyped name. */
+/*
+ * Returns true if pcs, Pacemaker or the file NODES_NOTE remembers the node.
+ * This distinguishes a removed node from a mistyped name.
+ */
 bool nodes_observe_was_listed(const char *node);
 
 /* Returns true if the node's pcsd accepts connections. */

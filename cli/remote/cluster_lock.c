@@ -27,9 +27,9 @@
  */
 #define PATH OWN_DIRECTORY_RUN "/nodes.lock"
 /*
- * The environment variable by which a command's children share its lock. It has
- * the holder's process id, or EMERGENCY if the command runs although another
- * has the lock.
+ * The environment variable by which a command's children share its lock. Its
+ * value is the holder's process id, or EMERGENCY if the command runs although
+ * another command has the lock.
  */
 #define VARIABLE   "GAUSSHA_LOCK_HOLDER"
 #define EMERGENCY  "emergency"
@@ -39,7 +39,7 @@
 #define TIE_MS   30000
 #define PAUSE_MS 1000
 
-/* These numbers are sent between nodes. */
+/* The state of a node's lock. The numeric values are sent between nodes. */
 enum lock_state {
 	IS_FREE,
 	IS_WANTED, /* a command is still asking the other nodes */
@@ -49,8 +49,8 @@ enum lock_state {
 struct lock_holder {
 	int64_t state;
 	/*
-	 * These are zero or empty if unknown, as for a command of GaussHA
-	 * 0.6.0.
+	 * The lock holder's process id, start time and command. They are zero
+	 * or empty if unknown, as for a command of GaussHA 0.6.0.
 	 */
 	int64_t pid, since_s;
 	const char *command;
@@ -284,7 +284,10 @@ try_once(const char *command, enum cluster_lock_scope scope, struct why *why)
 		if (is_parent(&holder))
 			return IS_FREE;
 		describe(&holder, NULL, why);
-		/* The holder may have exited just now. */
+		/*
+		 * The lock could not be taken, so never return IS_FREE, even if
+		 * its holder has exited just now.
+		 */
 		return holder.state == IS_HELD ? IS_HELD : IS_WANTED;
 	}
 	rival = scope == LOCK_CLUSTER ? ask_others(why) : IS_FREE;

@@ -53,8 +53,8 @@ add_object(struct json *json, const char *key, const struct json_table *table,
 }
 
 /*
- * Adds a linked list as a JSON array. link is the address of the pointer to the
- * first element.
+ * Adds a linked list as a JSON array. The argument "link" is the address of the
+ * pointer to the first element.
  */
 static bool
 add_list(struct json *json, const struct json_row *row, const void *link)

@@ -34,8 +34,8 @@ struct envelope_command {
 	const struct json_table *arguments, *data;
 	/*
 	 * Carries out the command, as root in a new process. It must validate
-	 * the arguments. It adds members to data, which is sent even after a
-	 * failure.
+	 * the arguments. It adds members to the JSON object "data", which is
+	 * sent even after a failure.
 	 */
 	bool (*serve)(
 	    const void *arguments, struct json *data, struct why *why);
@@ -59,7 +59,10 @@ struct envelope_legacy {
 	bool (*parse_request)(char *text, void *arguments);
 	/* Prints the reply to stdout. failure is NULL after a success. */
 	void (*print_reply)(const void *data, const struct why *failure);
-	/* Returns what serve() has returned on the other node. */
+	/*
+	 * Parses a reply in the format of 0.6.0. Returns true if serve() has
+	 * succeeded on the other node.
+	 */
 	bool (*parse_reply)(
 	    char *output, int exit_status, struct json *data, struct why *why);
 };
@@ -72,10 +75,10 @@ enum envelope_result {
 
 /* A parsed request or reply.  Starts as all zeros. */
 struct envelope {
-	const char *command;         /* of a request */
-	const char *language;        /* of a request, or "" */
-	enum envelope_result result; /* of a reply */
-	const char *reason;          /* of a reply */
+	const char *command;         /* a request's command name */
+	const char *language;        /* the language of a request, or "" */
+	enum envelope_result result; /* only in a reply */
+	const char *reason;          /* a reply's error message */
 	const void *body; /* a request's arguments, or a reply's data */
 
 	void *members;

@@ -105,9 +105,11 @@ remote_find(struct remote_nodes *nodes, const char *name)
 	return strcasecmp(nodes->self.name, name) == 0 ? &nodes->self : NULL;
 }
 
-/* Asks the local keeper to start the command on the node.  Joins the transfer's
- * Corosync process group first, so that the other node can detect when this
- * process exits. */
+/*
+ * Asks the local keeper to start the command on the node. First joins the
+ * Corosync process group through which the output is transferred, so that the
+ * other node can detect when this process exits.
+ */
 static enum remote_state
 send_call(struct remote_node *node)
 {

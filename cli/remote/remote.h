@@ -28,9 +28,12 @@ struct remote_node {
 	enum remote_state state;
 	/* The reason for a failure; its text refers to the node as "it". */
 	struct why why;
-	int exit_status; /* if REMOTE_DONE */
-	char *output;    /* if REMOTE_DONE: stdout and stderr */
-	/* The parsed data of an envelope's reply; NULL if there is none. */
+	int exit_status; /* valid in the state REMOTE_DONE */
+	char *output;    /* stdout and stderr, in the state REMOTE_DONE */
+	/*
+	 * The parsed member "data" of the node's JSON reply; NULL if there is
+	 * none.
+	 */
 	const void *data;
 
 	uint32_t command;
@@ -86,9 +89,11 @@ bool remote_ask(struct remote_node *node,
  * use the JSON format of envelope.h.
  */
 
-/* Starts the command with this text as its standard input.  A node that is off
- * or too old fails at once.  On this node the command runs only in
- * remote_finish(), and input must stay valid until then. */
+/*
+ * Starts the command with this text as its standard input. A node that is off
+ * or too old fails at once. On this node the command runs only in
+ * remote_finish(), and the text "input" must stay valid until then.
+ */
 void remote_start(
     struct remote_node *node, uint32_t command, const char *input);
 

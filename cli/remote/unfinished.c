@@ -20,25 +20,29 @@
 #include "lib/text.h"
 
 /*
- * The name of the cluster property that holds a mark. Its prefix is not
- * "gaussha-", because the keepers hold all properties with that prefix in
- * memory.
+ * The name of the cluster property that records an unfinished command. Its
+ * prefix is not "gaussha-", because the keepers hold all properties with that
+ * prefix in memory.
  */
 #define NAME      "gaussha_unfinished-%s"
 #define NAME_SIZE 48
 #define TEXT_MAX  (UNFINISHED_LINE_MAX + 112)
 /*
- * Timeout for reading or writing a mark. It is short, because an emergency
- * command must not wait long for Pacemaker.
+ * Timeout for reading or writing the cluster property that records an
+ * unfinished command. It is short, because an emergency command must not wait
+ * long for Pacemaker.
  */
 #define PACEMAKER_MS 3000
 /*
- * The mark of a command that the cluster completes by itself (goes_on) is
- * ignored after this time, when the cluster has long finished.
+ * The record of an interrupted command that the cluster completes by itself
+ * (goes_on) is ignored after this time, when the cluster has long finished.
  */
 #define GOES_ON_S 3600
 
-/* The commands of a row finish or undo each other, and so share a mark. */
+/*
+ * The commands in one row finish or undo each other, so they share one record
+ * (a "mark") of being unfinished.
+ */
 static const char *const groups[][3] = { { "prepare" },
 	{ "create", "adopt", "import" }, { "quorum" }, { "accept" },
 	{ "switchover" }, { "restart" }, { "stop", "start" }, { "set" },
@@ -140,7 +144,8 @@ unfinished_describe(
 }
 
 /*
- * Where a mark is stored.  An empty text means that there is no mark.
+ * Where the mark (the record of an unfinished command) is stored. An empty text
+ * means that there is no mark.
  */
 
 enum place { IN_CLUSTER, ON_NODE, PLACES };
@@ -220,12 +225,12 @@ store(enum place place, unsigned group, const char *text, struct why *why)
 	       why_fail(why, "cannot delete %s: %s", path, strerror(errno));
 }
 
-/*
- * The mark of this process.
- */
+/* The mark by which this process records that its command is unfinished. */
 
 static struct {
-	/* The command line; "" if marks are disabled. */
+	/*
+	 * This process's command line; "" if it records no unfinished command.
+	 */
 	char line[UNFINISHED_LINE_MAX];
 	unsigned group;
 	char text[TEXT_MAX]; /* the mark; "" before the first change */
@@ -263,8 +268,11 @@ read_former(void)
 		strcpy(own.former[place], marks.text[place][own.group]);
 }
 
-/* Stores the mark in the CIB if possible, otherwise in a local file.  Every act
- * retries the CIB, because Pacemaker may start during the command. */
+/*
+ * Stores the mark of this unfinished command in the CIB if possible, otherwise
+ * in a local file. The CIB is tried again before every step, because Pacemaker
+ * may start during the command.
+ */
 static void
 leave_mark(enum unfinished_event event)
 {
@@ -301,8 +309,10 @@ unfinished_note(enum unfinished_event event)
 		leave_mark(event);
 		return;
 	}
-	/* Read the marks again, because a write that timed out may still have
-	 * succeeded. */
+	/*
+	 * Read the records of unfinished commands again, because a write that
+	 * timed out may still have succeeded.
+	 */
 	if (is_done)
 		read_former();
 	for (enum place place = 0; place < PLACES; place++)
@@ -349,8 +359,9 @@ const struct envelope_command unfinished_command = { .name = "runs",
 	.serve = serve };
 
 /*
- * Returns true if the process that wrote the mark still runs. Returns false if
- * its node is unreachable, because such a node is usually down.
+ * Returns true if the process of a command that is marked as unfinished still
+ * runs. Returns false if its node is unreachable, because such a node is
+ * usually down.
  */
 static bool
 still_runs(const struct unfinished *mark, enum place place)

@@ -31,8 +31,10 @@ struct unfinished {
 	char line[UNFINISHED_LINE_MAX]; /* as typed, without secrets */
 };
 
-/* Writes the command line for a mark, with "..." for values that may be
- * passwords.  Pure. */
+/*
+ * Writes the command line for the record of an unfinished command, with "..."
+ * for values that may be passwords. Pure.
+ */
 void unfinished_write_line(
     int argc, char *const argv[], char ret_line[UNFINISHED_LINE_MAX]);
 bool unfinished_parse(const char *text, struct unfinished *ret_mark);
@@ -40,27 +42,42 @@ void unfinished_describe(const struct unfinished *mark, struct why *ret_what,
     struct why *ret_remedy);
 
 /*
- * Makes this process record a mark while it changes something. A command that
- * another command has started does not call this function.
+ * Makes this process mark its command as unfinished while it changes something.
+ * A command that another command has started does not call this function.
  */
 void unfinished_init(int argc, char *const argv[]);
 
 enum unfinished_event {
-	/* Before each act. */
+	/* The command is about to run a step that changes the cluster. */
 	UNFINISHED_ACTS,
-	UNFINISHED_ACTS_HERE, /* an act that changes only this node */
-	/* An act that the cluster completes even without the command. */
+	UNFINISHED_ACTS_HERE, /* the next step changes only this node */
+	/*
+	 * The next step is a request that the cluster completes even without
+	 * the command.
+	 */
 	UNFINISHED_REQUESTS,
-	/* At the end, unless the command has failed halfway. */
-	/* The command has not finished: restore an earlier attempt's mark. */
+	/*
+	 * One of the next two events occurs at the command's end, unless it has
+	 * failed halfway.
+	 */
+	/*
+	 * The command ends without finishing: if an earlier attempt was marked
+	 * as unfinished, that mark is restored.
+	 */
 	UNFINISHED_GIVES_UP,
-	/* Remove the mark, and also that of an earlier attempt. */
+	/*
+	 * The command has finished: neither it nor an earlier attempt stays
+	 * marked as unfinished.
+	 */
 	UNFINISHED_IS_DONE,
 };
 
 void unfinished_note(enum unfinished_event event);
 
-/* These show the interrupted commands. */
+/*
+ * These functions report the interrupted commands, as lines of text or as
+ * findings of gaussha check.
+ */
 void unfinished_print(FILE *out);
 void unfinished_check(struct findings *findings);
 
@@ -70,13 +87,15 @@ void unfinished_check(struct findings *findings);
  */
 bool unfinished_has(const char *command);
 
-/* Removes the marks of all interrupted commands. Returns false and sets *why on
- * failure. */
+/*
+ * Removes the records of all interrupted commands. Returns false and sets *why
+ * on failure.
+ */
 bool unfinished_forget(struct why *why);
 
 /*
- * The remote command that tells whether the process of a mark still runs on
- * this node.
+ * The remote command that tells whether the process of a command that is marked
+ * as unfinished still runs on this node.
  */
 extern const struct envelope_command unfinished_command;
 

@@ -33,10 +33,15 @@
  * content is collected.  Only root can read either. */
 struct report_file {
 	char path[PATH_MAX]; /* path of the finished archive */
-	int directory;       /* descriptor of the directory of path */
-	char stage[64];      /* the temporary directory */
-	char name[64];       /* of the archive's top directory */
-	char content[128];   /* stage/name, for the caller to fill */
+	/* Descriptor of the directory that contains "path". */
+	int directory;
+	char stage[64]; /* the temporary directory */
+	char name[64];  /* name of the archive's top directory */
+	/*
+	 * The directory STAGE/NAME, into which the caller writes the report's
+	 * files.
+	 */
+	char content[128];
 };
 
 #define FREE_BYTES_MIN (UINT64_C(256) * 1024 * 1024)
@@ -103,9 +108,9 @@ report_file_close(const struct report_file *file)
 }
 
 /*
- * Prepares the report's file and its temporary directory. output is the file's
- * path, or "" for a new file in /var/tmp, or in /run if /var/tmp is full. On
- * success the caller must call report_file_close().
+ * Prepares the report's file and its temporary directory. The argument "output"
+ * is the file's path, or "" for a new file in /var/tmp, or in /run if /var/tmp
+ * is full. On success the caller must call report_file_close().
  */
 static bool
 report_file_open(const char *output, struct report_file *file, struct why *why)

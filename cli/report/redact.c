@@ -23,7 +23,10 @@
 #define CHANGE_DIGITS 8
 
 static const char *const keywords[] = {
-	/* connection strings, fence agents, pg_hba.conf, webhooks */
+	/*
+	 * Words for secrets in connection strings, fence agents, pg_hba.conf
+	 * and webhooks.
+	 */
 	"password",
 	"passwd",
 	"passphrase",
@@ -45,7 +48,7 @@ static const char *const keywords[] = {
 	"hexadecimal_kg",
 	"trap_options",
 	"://hooks.",
-	/* settings with a command line or a key */
+	/* Settings whose value is a command line or a key. */
 	"archive_command",
 	"restore_command",
 	"archive_cleanup_command",
@@ -58,12 +61,17 @@ static const char *const keywords[] = {
 	"command was",
 	"archive command \"",
 	"restore command \"",
-	/* Corosync; Pacemaker's hash of all parameters */
+	/*
+	 * Corosync's key, and Pacemaker's hash of all parameters of a resource.
+	 */
 	"totem.key",
 	"op-digest",
 	/* free text in Pacemaker's configuration */
 	"description=",
-	/* openGauss, which also quotes parts of a statement in its errors */
+	/*
+	 * Words of openGauss, which also quotes parts of a statement in its
+	 * errors.
+	 */
 	"repl_uuid",
 	"identified",
 	"gs_encrypt",
@@ -199,9 +207,15 @@ find_secret_keyword(const char *text, size_t n)
 #define SECRET_MIN 4
 /* A secret of this length does not occur inside another word by chance. */
 #define SECRET_LONG 8
-/* The shortest part of a value that is treated as a secret of its own. */
+/*
+ * The minimum length of a part of a secret value for that part to be masked on
+ * its own.
+ */
 #define WORD_MIN 6
-/* A word with this many letters is not considered an ordinary word. */
+/*
+ * A word with at least this many letters is treated as a possible secret, not
+ * as an ordinary word.
+ */
 #define WORD_LONG 12
 #define MASK      "********"
 
@@ -287,7 +301,10 @@ learn_argument(struct redact_known *known, const char *argument)
 
 		if (!is_host) {
 			learn_suspect(known, (struct text_span){ at, n });
-			/* A password can contain separators itself. */
+			/*
+			 * Also treat the whole rest of the argument as a
+			 * secret, because a password can contain separators.
+			 */
 			learn_suspect(
 			    known, (struct text_span){ at, strlen(at) });
 		}
@@ -603,7 +620,10 @@ begins(const char *at, const char *end, const char *word)
 	       memcmp(at, word, strlen(word)) == 0;
 }
 
-/* Returns an empty text if the tag has no such attribute. */
+/*
+ * Returns the value of a tag's attribute, or an empty text if the tag has no
+ * such attribute.
+ */
 static struct text_span
 attribute(const char *at, const char *end, const char *wanted)
 {
@@ -618,8 +638,8 @@ attribute(const char *at, const char *end, const char *wanted)
 /* The kind of agent that a parameter belongs to.  For other projects' agents it
  * is unknown which parameters are secret. */
 enum agent_kind {
-	AGENT_OWN,        /* GaussHA's own, or none */
-	AGENT_RESOURCE,   /* most of its values are paths and names */
+	AGENT_OWN,        /* an agent of GaussHA, or no agent */
+	AGENT_RESOURCE,   /* another resource agent; mostly paths and names */
 	AGENT_WITH_LOGIN, /* a fence agent or an alert */
 };
 
@@ -680,8 +700,8 @@ is_common(struct text_span value)
 /*
  * Collects the secrets in the value of a parameter in the CIB. A queued change
  * of settings is not split into words, because its words are mostly harmless
- * and no program has received them yet. learn_suspect() explains the limit of
- * half the list.
+ * and no program has received them yet. Possible secrets may fill only half of
+ * the list; see learn_suspect().
  */
 static void
 learn_value(struct redact_known *known, struct text_span name,
@@ -755,8 +775,8 @@ put_xml(FILE *out, struct redact_known *known, const char *at, const char *end)
 /*
  * Replaces each occurrence of the secret in the text. Returns the result, or
  * NULL, and frees the text if it has made a copy. A short secret is not masked
- * at the beginning of a longer word, because the rest of the word would reveal
- * it.
+ * at the beginning of a longer word, because a reader could guess the secret
+ * from the rest of that word.
  */
 static char *
 mask(char *text, size_t *n, const char *secret)

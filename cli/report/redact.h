@@ -34,9 +34,13 @@ enum redact_format {
 struct redact_known {
 	unsigned n;
 	char secrets[REDACT_KNOWN_MAX]
-		    [REDACT_SECRET_MAX]; /* the longest first */
+		    [REDACT_SECRET_MAX]; /* the longest secret comes first */
 	unsigned nnames;
-	char names[REDACT_NAMES_MAX][CONF_NAME_MAX]; /* of custom settings */
+	/*
+	 * The names of the custom settings found so far, whose values may be
+	 * secrets.
+	 */
+	char names[REDACT_NAMES_MAX][CONF_NAME_MAX];
 };
 
 /*

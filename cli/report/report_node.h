@@ -14,9 +14,9 @@ struct settings;
 struct why;
 
 /*
- * Creates the directory and writes this node's files into it. corosync has the
- * settings of corosync.conf. Returns false and sets *why only if the files
- * cannot be written.
+ * Creates the directory and writes this node's files into it. The argument
+ * "corosync" has the settings of corosync.conf. Returns false and sets *why
+ * only if the files cannot be written.
  */
 bool report_node_collect(const char *directory, struct time_span span,
     const struct settings *corosync, struct why *why);

@@ -194,7 +194,7 @@ list(const struct report_logs *logs, time_t from, struct file_listing *listing)
 	closedir(directory);
 }
 
-/* Returns the descriptor or -errno. */
+/* Opens a log file. Returns the descriptor or -errno. */
 static int
 open_log(const struct report_logs *logs, const char *name)
 {
@@ -258,8 +258,10 @@ filter(char *text, size_t n, const char *const keywords[])
 	return nselected;
 }
 
-/* Adds one log file, up to left bytes.  Returns how many bytes of that limit
- * remain. */
+/*
+ * Adds one log file, up to the limit of "left" bytes. Returns how many bytes of
+ * that limit remain.
+ */
 static size_t
 add_file(struct report_part *part, const struct report_logs *logs,
     const struct file *file, char *text, size_t left)

@@ -43,7 +43,7 @@ is_plain(const char *listing, struct why *why)
 	return true;
 }
 
-/* Returns tar's output, or NULL. */
+/* Runs tar on a node's archive. Returns tar's output, or NULL. */
 static const char *
 run_tar(const char *const argv[], int fd, struct why *why)
 {
@@ -101,8 +101,11 @@ clamp(time_t seconds)
 	return seconds < UINT32_MAX ? (uint32_t)seconds : UINT32_MAX;
 }
 
-/* Joins the transfers' Corosync process groups before the request, so that a
- * sending node can detect when this process exits. */
+/*
+ * Joins the Corosync process groups that transfer the nodes' files before
+ * sending the request, so that a sending node can detect when this process
+ * exits.
+ */
 void
 report_peers_start(struct remote_nodes *peers, struct time_span span)
 {

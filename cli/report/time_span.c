@@ -210,8 +210,10 @@ next_line(const char *text, size_t n, size_t at)
 	return end != NULL ? (size_t)(end - text) + 1 : n;
 }
 
-/* Shortens *found to its last limit bytes, beginning with a whole entry.  A
- * partial entry could begin with a password whose keyword was cut off. */
+/*
+ * Shortens *found to its last "limit" bytes, beginning with a whole entry. A
+ * partial entry could begin with a password whose keyword was cut off.
+ */
 static void
 cut(const char *text, struct log_span *found, size_t limit, bool has_times)
 {

@@ -18,10 +18,10 @@ struct time_span {
 };
 
 /*
- * Parses the options for the time span; each is NULL if not given. since is
- * like "30m", "2h" or "7d". from and to are like "2026-12-25 18:30", optionally
- * with seconds or without the time; or "18:30" for today; or "@" and seconds
- * since 1970. By default the span is one day long.
+ * Parses the options for the time span; each is NULL if not given. "since" is
+ * like "30m", "2h" or "7d". "from" and "to" are like "2026-12-25 18:30",
+ * optionally with seconds or without the time; or "18:30" for today; or "@" and
+ * seconds since 1970. By default the span is one day long.
  */
 bool time_span_parse(const char *since, const char *from, const char *to,
     time_t now, struct time_span *ret_span, struct why *why);
@@ -40,10 +40,10 @@ struct log_span {
 };
 
 /*
- * Finds the newest log entries within the time span that fit into limit bytes.
- * If the text has no timestamps, all of it counts as within the span. written
- * is the log's modification time, which supplies the year for timestamps
- * without one.
+ * Finds the newest log entries within the time span that fit into "limit"
+ * bytes. If the text has no timestamps, all of it counts as within the span.
+ * "written" is the log's modification time, which supplies the year for
+ * timestamps without one.
  */
 struct log_span time_span_find_in_log(const char *text, size_t n,
     struct time_span span, time_t written, size_t limit);

@@ -17,8 +17,12 @@
 
 /* openGauss's tools handle lines of at most 1024 bytes. */
 #define LINE_BYTES_MAX 1000
-#define TO_DEFAULT     1 /* the position that marks a reset to the default */
-#define RULE_EXAMPLE   "\"host all app 10.0.5.0/24 sha256\""
+/*
+ * In an encoded setting, this value of the field POSITION means a reset to the
+ * default.
+ */
+#define TO_DEFAULT   1
+#define RULE_EXAMPLE "\"host all app 10.0.5.0/24 sha256\""
 
 static const char *const verbs[] = {
 	[CHANGE_SET] = "set",
@@ -101,8 +105,10 @@ is_option_valid(const char *type, const char *method, const char *option)
 		       strcmp(method, "cert") != 0));
 }
 
-/* Checks the parts of a rule that hba_method() does not check, but the server
- * would. */
+/*
+ * Checks the parts of a pg_hba.conf rule that hba_method() does not check, but
+ * the server would.
+ */
 static bool
 is_addable(const char *rule, const char *from_method, struct why *why)
 {
@@ -320,9 +326,9 @@ change_file(const struct change *change)
 }
 
 /*
- * Returns false and sets *why if this server may not support the rule. The
- * check is needed because openGauss cannot test a rule in advance, and ignores
- * all of pg_hba.conf if it rejects one rule.
+ * Returns false and sets *why if this server may not support the pg_hba.conf
+ * rule. The check is needed because openGauss cannot test a rule in advance,
+ * and ignores all of pg_hba.conf if it rejects one rule.
  */
 static bool
 is_supported(const char *rule, const struct change_facts *facts,
@@ -405,9 +411,11 @@ decide_change_is_in_effect(const struct change *change, const char *conf)
 	return true;
 }
 
-/* Only cp and gaussha-archive are recognised.  Any other command may create its
- * directory, as the server does for archive_dest, or use one on another
- * host. */
+/*
+ * In an archive_command, only cp and gaussha-archive are recognised. Any other
+ * command may create its directory, as the server does for archive_dest, or use
+ * a directory on another host.
+ */
 bool
 decide_change_archive(
     const struct change_item *item, char ret_directory[PATH_MAX])

@@ -29,11 +29,17 @@
 enum change_kind { CHANGE_SET, CHANGE_ADD, CHANGE_REMOVE };
 
 struct change_item {
-	char name[CONF_NAME_MAX]; /* in lower case; "" for a rule */
+	/* The setting's name in lower case; "" for a rule of pg_hba.conf. */
+	char name[CONF_NAME_MAX];
 	/* The setting's value, or the rule of pg_hba.conf. */
 	char value[CONF_VALUE_MAX];
-	uint32_t previous; /* a hash of the value or rule that it replaces */
-	uint32_t position; /* hba_edit_position(), or 0 */
+	/* A hash of the value or rule that this item replaces. */
+	uint32_t previous;
+	/*
+	 * Where the rule belongs in pg_hba.conf, encoded by
+	 * hba_edit_position(); or 0.
+	 */
+	uint32_t position;
 	/* Reset the setting to its default, by removing its lines. */
 	bool is_default;
 };
@@ -44,14 +50,17 @@ struct change {
 	struct change_item items[CHANGE_ITEMS_MAX];
 };
 
-/* Adds "NAME=VALUE" or a rule, according to the change's kind.  Returns false
- * and sets *why if its syntax is invalid. */
+/*
+ * Adds "NAME=VALUE" or a rule of pg_hba.conf, according to the change's kind.
+ * Returns false and sets *why if its syntax is invalid.
+ */
 bool change_add(struct change *change, const char *operand, struct why *why);
 
 bool change_is_name(const char *operand);
 
-/* Adds a setting that goes back to its default, whose value the caller fills
- * in.
+/*
+ * Adds a setting that is to be reset to its default. The caller fills in the
+ * default value.
  */
 bool change_add_default(
     struct change *change, const char *name, struct why *why);
@@ -78,8 +87,10 @@ const char *change_file(const struct change *change);
 struct change_facts {
 	const char *owner;
 	struct hba_nodes nodes;
-	/* The locality of host and of local_host, for each entry of
-	 * nodes.peers. */
+	/*
+	 * For each entry of nodes.peers, whether its addresses "host" and
+	 * "local_host" match samehost or samenet in pg_hba.conf.
+	 */
 	enum hba_locality peer_locality[PEERS_MAX], own_locality[PEERS_MAX];
 	/* Whether ssl is on, and ssl_ca_file is set. */
 	bool has_tls, has_authority;
@@ -87,7 +98,8 @@ struct change_facts {
 
 /*
  * Returns false and sets *why if the change of pg_hba.conf would harm the
- * cluster. before and after are the file's texts without and with the change.
+ * cluster. "before" and "after" are the file's texts without and with the
+ * change.
  */
 bool decide_change_rule(const struct change *change,
     const struct change_facts *facts, const char *before, const char *after,
@@ -112,7 +124,7 @@ bool decide_change_archive(
 /*
  * Sets *remedy to an explanation of the setting's units, if the server's error
  * message "cause" is about the value of this setting. Otherwise leaves *remedy
- * unchanged. unit is as in pg_settings.
+ * unchanged. "unit" is the setting's unit as in pg_settings.
  */
 void decide_change_explain_unit(
     const char *cause, const char *name, const char *unit, struct why *remedy);

@@ -53,8 +53,11 @@ change_queue_node_name(uint32_t id, char ret_name[NODE_NAME_MAX])
 	return node != NULL;
 }
 
-/* The attributes are read in document order.  Pacemaker appends new ones, so
- * that order does not depend on any clock. */
+/*
+ * The node attributes that hold the queued changes are read in the order of the
+ * XML. Pacemaker appends new attributes, so that order does not depend on any
+ * clock.
+ */
 bool
 change_queue_get(const char *database, const char *node, unsigned i,
     struct queued_change *ret_change)

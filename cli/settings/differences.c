@@ -27,7 +27,7 @@
 struct comparison {
 	const struct node_files *nodes;
 	unsigned n, nlines;
-	unsigned differing; /* a bit for each node */
+	unsigned differing; /* a bit for each node that differs */
 	const char *database;
 	bool hides_values;
 	FILE *out;
@@ -165,7 +165,7 @@ rules_of(const struct node_files *node)
 	return node->reply->shared_rules;
 }
 
-/* Returns a bit for each node that has the rule. */
+/* Returns a bit for each node that has this rule in its pg_hba.conf. */
 static unsigned
 find_holders(const struct comparison *comparison, const char *rule)
 {
@@ -210,8 +210,11 @@ compare_rules(struct comparison *comparison, unsigned node)
 	}
 }
 
-/* Reports rules that are in another order than on the primary.  The remedy is
- * to add a rule again, which moves it to its position on the primary. */
+/*
+ * Reports rules of pg_hba.conf that are in another order than on the primary.
+ * The remedy is to add a rule again, which moves it to its position on the
+ * primary.
+ */
 static void
 compare_order(struct comparison *comparison, unsigned node)
 {

@@ -17,13 +17,17 @@ struct status_database;
 
 struct node_files {
 	const char *name;
-	const struct settings_reply *reply; /* its reply to the verb "list" */
+	/*
+	 * The node's settings and pg_hba.conf rules, from its reply to the
+	 * request "list".
+	 */
+	const struct settings_reply *reply;
 };
 
 /*
- * Prints a line for each setting or rule in which a node differs from nodes[0].
- * The suggested commands name the database unless it is "". Returns a bit for
- * each node that differs.
+ * Prints a line for each setting or pg_hba.conf rule in which a node differs
+ * from nodes[0]. The suggested commands name the database unless it is "".
+ * Returns a bit for each node that differs.
  */
 unsigned differences_print(const struct node_files nodes[], unsigned n,
     const char *database, FILE *out);
@@ -43,7 +47,10 @@ const char *differences_find(
 /* Returns true if the last call of differences_find() has named this node. */
 bool differences_concern(const char *node);
 
-/* With this variable in the environment, no value and no rule is printed. */
+/*
+ * With this variable in the environment, neither the values of settings nor the
+ * rules of pg_hba.conf are printed.
+ */
 #define DIFFERENCES_WITHOUT_VALUES "GAUSSHA_WITHOUT_VALUES"
 
 #endif

@@ -195,8 +195,11 @@ observe(void *state, struct why *why)
 	return true;
 }
 
-/* Returns false and sets *why if no node could test the change, or none has the
- * rule to remove.  A mistyped rule must not be reported as removed. */
+/*
+ * Returns false and sets *why if no node could test the change, or none has the
+ * pg_hba.conf rule that is to be removed. A mistyped rule must not be reported
+ * as removed.
+ */
 static bool
 has_work(const struct rollout *rollout, struct why *why)
 {
@@ -231,8 +234,8 @@ decide_rollout_step(
 }
 
 /*
- * Returns the names of the nodes that can apply the change at this time (now,
- * later or never). The result is valid until the next call with the same
+ * Returns the names of the nodes that can apply the change with this timing
+ * (now, later or never). The result is valid until the next call with the same
  * timing.
  */
 static const char *
@@ -248,7 +251,10 @@ list_nodes(const struct settings_nodes *nodes, enum timing timing)
 	return lists[timing];
 }
 
-/* Returns the value or rule that the item replaces, or NULL. */
+/*
+ * Returns the setting's value or the pg_hba.conf rule that this item of the
+ * change replaces, or NULL.
+ */
 static const char *
 find_previous(
     const struct settings_reply *reply, const struct change_item *item)

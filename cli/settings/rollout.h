@@ -15,11 +15,11 @@
 
 /* This structure is too large for the stack. */
 struct rollout {
-	const char *database; /* as typed; "" for the only one */
+	const char *database; /* the name as typed; "" for the only database */
 	struct change change;
 	/* The nodes, with the results of testing the change. */
 	struct settings_nodes nodes;
-	struct why effect; /* whether a restart is needed */
+	struct why effect; /* a sentence on whether a restart is needed */
 };
 
 /*

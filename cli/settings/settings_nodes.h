@@ -33,7 +33,7 @@ struct settings_nodes {
 	bool has_majority;
 	unsigned n;
 	struct settings_node
-	    all[SETTINGS_NODES_MAX + 1]; /* the primary first */
+	    all[SETTINGS_NODES_MAX + 1]; /* the primary comes first */
 };
 
 /*
@@ -44,14 +44,17 @@ bool settings_nodes_find(
     const char *database, struct settings_nodes *nodes, struct why *why);
 
 /*
- * Sends the request in parallel to the nodes with an index from first to end -
- * 1, except those that are off. Returns false and sets *why to the first
- * failure.
+ * Sends the request in parallel to the nodes with an index from "first" to
+ * "end" - 1, except those that are off. Returns false and sets *why to the
+ * first failure.
  */
 bool settings_nodes_ask(struct settings_nodes *nodes, unsigned first,
     unsigned end, const char *verb, const char *change, struct why *why);
 
-/* Requests the settings and rules of all nodes, and reads their queues. */
+/*
+ * Requests the settings and pg_hba.conf rules of all nodes, and reads the
+ * changes that are queued for each node.
+ */
 bool settings_nodes_list(struct settings_nodes *nodes, struct why *why);
 
 /*

@@ -49,7 +49,8 @@
 struct server_setting {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX], unit[8], context[16];
 	char fallback[CONF_VALUE_MAX]; /* the value if no file sets it */
-	bool is_of_session; /* the value applies only to our session */
+	/* The value applies only to GaussHA's own session. */
+	bool is_of_session;
 };
 
 /* This structure is too large for the stack. */
@@ -136,7 +137,7 @@ local_change_observe(struct local_change *local)
 	session_close(session);
 }
 
-/* Returns NULL if the server does not answer, or does not show this setting. */
+/* Returns the setting's row of pg_settings, or NULL if it is not known. */
 static const struct server_setting *
 local_change_setting(const struct local_change *local, const char *name)
 {
@@ -150,7 +151,7 @@ local_change_setting(const struct local_change *local, const char *name)
 static bool
 local_change_read(struct local_change *local, const char *file, struct why *why)
 {
-	/* Leaves room for one more rule. */
+	/* Leave room in the buffer for one more rule of pg_hba.conf. */
 	ssize_t n = owner_file_read(&local->instance, file, local->before,
 	    sizeof(local->before) - HBA_EDIT_RULE_MAX - 4);
 
@@ -464,7 +465,9 @@ local_change_write(
  * that another hung process holds. */
 #define LIFETIME_S 300
 #define CHANGE_S   120
-#define LIST_S     8 /* for "list"; short, because gaussha status waits */
+/* Timeout of the request "list". It is short, because gaussha status waits for
+ * the reply. */
+#define LIST_S 8
 
 enum presence {
 	PRESENCE_READY,
@@ -546,7 +549,8 @@ observe_instance(struct part *part, struct json *data, struct why *why)
 	return true;
 }
 
-/* Drops queued items whose setting or rule was edited after the queuing. */
+/* Drops the items of a queued change whose setting or pg_hba.conf rule was
+ * edited after the change was queued. */
 static void
 drop_superseded(const struct part *part, struct change *change)
 {

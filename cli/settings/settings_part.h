@@ -10,14 +10,14 @@
 
 /*
  * The remote command that applies a node's queued changes. With the verb "try"
- * it then tests the new change, and with "apply" it checks that the files have
- * it.
+ * it then tests the new change, and with "apply" it checks that the
+ * configuration files contain that change.
  */
 extern const struct envelope_command settings_part_change;
 
 /*
  * The remote command, with the verb "list", that reports a node's settings and
- * rules.
+ * pg_hba.conf rules.
  */
 extern const struct envelope_command settings_part_list;
 

@@ -78,8 +78,11 @@ settings_reply_add_text(struct json *data, const char *key, const char *text)
 	free(escaped);
 }
 
-/* Decodes %XX in place.  Writing is safe in spite of const: a text with a
- * percent sign is in the JSON parser's memory, and never a literal. */
+/*
+ * Decodes %XX in place. Writing to the const string is safe, because a text
+ * with a percent sign is always in the JSON parser's memory, and never a
+ * literal.
+ */
 static void
 unescape(const char *text)
 {
@@ -212,8 +215,10 @@ parse_list_request(char *text, void *arguments)
 	return parse_request(text, "list", arguments);
 }
 
-/* Prints "KEY TEXT" or "KEY:NAME TEXT".  The database's owner controls name and
- * text, so both are cut at a newline and cannot forge another line. */
+/*
+ * Prints "KEY TEXT" or "KEY:NAME TEXT". The database's owner controls NAME and
+ * TEXT, so both are cut at a newline and cannot forge another line.
+ */
 static void
 print_line(const char *key, const char *name, const char *text)
 {

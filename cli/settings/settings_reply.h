@@ -14,9 +14,9 @@
 #include "gauss/settings/conf_file.h"
 
 struct settings_request {
-	const char *verb; /* see settings_part.h */
+	const char *verb; /* "try", "apply" or "list"; see settings_part.h */
 	const char *database;
-	const char *node;   /* its name in Pacemaker */
+	const char *node;   /* the receiving node's name in Pacemaker */
 	const char *change; /* as from change_format(), or "" */
 };
 
@@ -36,7 +36,7 @@ struct shown_setting {
 	const char *value, *fallback; /* the value in effect, and the default */
 	const char *unit; /* the unit of both values, such as "8kB" */
 	const char *context;
-	bool has_value; /* false if GaussHA's session overrides it */
+	bool has_value; /* false if GaussHA's session overrides the value */
 	bool needs_restart;
 };
 
@@ -50,18 +50,29 @@ struct settings_reply {
 
 	/* These members are set in the reply to a change. */
 	bool changes;
-	/* An existing rule for the same connections. */
+	/*
+	 * An existing rule of pg_hba.conf for the same connections as the
+	 * changed rule.
+	 */
 	const char *previous_rule;
-	int64_t position; /* hba_edit_position() */
+	/*
+	 * Where the rule is in this node's pg_hba.conf, encoded by
+	 * hba_edit_position().
+	 */
+	int64_t position;
 	const char *rivals;
 
 	/*
-	 * These members are set in the reply to "list". is_whole is false for
+	 * These members are set in the reply to "list". "is_whole" is false for
 	 * GaussHA 0.6.0, which reports only the defaults, and the settings and
 	 * rules that all nodes should share.
 	 */
 	bool is_whole;
-	const char *rules, *shared_rules; /* each rule ends with a newline */
+	/*
+	 * All rules of pg_hba.conf, and those that all nodes should have. Each
+	 * rule ends with a newline.
+	 */
+	const char *rules, *shared_rules;
 };
 
 extern const struct json_table settings_request_table, settings_reply_table;

@@ -204,7 +204,10 @@ rules_of(const struct node_files *node)
 				     : node->reply->shared_rules;
 }
 
-/* Prints the rules of this node that no earlier node in the list has. */
+/*
+ * Prints those pg_hba.conf rules of this node that no earlier node in the list
+ * has.
+ */
 static void
 print_rules(
     const struct node_files nodes[], unsigned n, unsigned node, FILE *out)

@@ -3,7 +3,7 @@
  * settings_show.h - prints gaussha set NAME and gaussha hba list, from the
  * result of settings_nodes_list().
  *
- * database is named in the printed commands unless it is "".
+ * The printed commands name "database" unless it is "".
  */
 #ifndef CLI_SETTINGS_SETTINGS_SHOW_H
 #define CLI_SETTINGS_SETTINGS_SHOW_H

@@ -414,9 +414,11 @@ has_instance(const struct adopt_facts *facts, const char *name)
 	return false;
 }
 
-/* Marks the nodes in list as online, and adds those without an instance of the
- * database to others. list is the output of crm_node -p: names separated by
- * blanks. */
+/*
+ * Marks the nodes in "list" as online, and adds those without an instance of
+ * the database to facts->others. "list" is the output of crm_node -p: names
+ * separated by blanks.
+ */
 static void
 note_online_nodes(struct adopt_facts *facts, const char *list)
 {
@@ -582,8 +584,10 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 	return true;
 }
 
-/* Judges the watchdogs again with the new cluster's tolerance, which may allow
- * slower devices than the lowest tolerance does. */
+/*
+ * Judges the watchdogs again with the new cluster's tolerance for stalls, which
+ * may allow slower devices than the lowest tolerance does.
+ */
 static void
 recheck_watchdog(struct adopt_facts *facts)
 {

@@ -49,16 +49,19 @@ struct adopt_facts {
 	struct instance instance;
 	struct why silence; /* why the server does not answer, or "" */
 	struct server_state state;
-	bool has_wide_socket;   /* see struct server_settings */
-	bool lacks_thread_pool; /* see struct server_settings */
-	bool hides_standbys;    /* because of track_activities=off */
+	/* Other users than the owner can connect to the Unix socket. */
+	bool has_wide_socket;
+	bool lacks_thread_pool; /* enable_thread_pool is off */
+	/* track_activities is off, so pg_stat_replication is empty. */
+	bool hides_standbys;
 
 	unsigned nnodes;
 	struct adopt_node nodes[ADOPT_NODES_MAX];
 	/* The other nodes have no data yet: each copies this database and
 	 * becomes a standby without further commands. */
 	bool is_alone;
-	bool is_new; /* is_alone, and no application uses the database yet */
+	/* "is_alone" is set, and no application uses the database yet. */
+	bool is_new;
 	unsigned nmanagers;
 	struct adopt_manager managers[ADOPT_MANAGERS_MAX];
 	bool has_cluster; /* corosync.conf exists */
@@ -90,7 +93,8 @@ struct adopt_server {
 	char owner[ACCOUNT_NAME_MAX];
 	char datadir[PATH_MAX];
 	/*
-	 * From the server's environment, otherwise from this process's, or "".
+	 * GAUSSHOME from the server's environment, otherwise from this
+	 * process's; "" if neither has it.
 	 */
 	char gausshome[PATH_MAX];
 };
@@ -101,9 +105,9 @@ unsigned adopt_server_find(
     const char *datadir, struct adopt_server *ret_servers);
 
 /*
- * Chooses the server that runs in datadir, or the only one of the usual owner
- * if datadir is "" (decide_server()).  Otherwise returns false; *why lists the
- * servers found.
+ * Chooses the server that runs in datadir, or the only one of the expected
+ * owner (see host_usual_owner()) if datadir is "" (decide_server()). Otherwise
+ * returns false; *why lists the servers found.
  */
 bool adopt_server_choose(
     const char *datadir, struct adopt_server *ret_server, struct why *why);

@@ -173,8 +173,10 @@ archive_program_machine(const char *bytes, size_t n)
 #define LIST       "tar $1 --numeric-owner -tvf -"
 #define LIST_INNER "tar $1 -xOf - -- \"$2\" | tar $4 --numeric-owner -tvf -"
 
-/* Scripts that print the beginning of the archive's member $3, without tar's
- * messages. */
+/*
+ * Shell scripts that print the first 64 bytes of the archive's member $3,
+ * without tar's messages.
+ */
 #define FIRST      "--occurrence -- \"$3\" | head -c 64"
 #define QUIET      "exec 2>/dev/null; "
 #define HEAD       QUIET "tar $1 -xOf - " FIRST

@@ -178,8 +178,9 @@ poll_database(void *context, struct why *why)
 		return (struct driver_step){ .verdict = DRIVER_DONE };
 	*why = now->missing;
 	/*
-	 * Replace the keeper's explanation, which would sound like a fault
-	 * although this state is normal here.
+	 * Replace the keeper's explanation of why no standby could take over
+	 * yet. It would sound like a fault, although that state is normal just
+	 * after a start.
 	 */
 	if (now->is_settling)
 		why_set(why, "waiting until a standby is ready to take over");

@@ -23,29 +23,32 @@ struct cluster_node {
  */
 struct cluster_tolerance {
 	unsigned option_s;  /* --tolerate */
-	unsigned present_s; /* the tolerance of the existing cluster */
+	unsigned present_s; /* the existing cluster's tolerance */
 	bool has_cluster, is_virtual;
-	bool is_incomplete; /* some timeout does not fit present_s */
+	bool is_incomplete; /* some timeout does not match present_s */
 };
 
 /*
- * Returns the tolerance to use: that of --tolerate, otherwise that of the
- * existing cluster, otherwise the default for a new cluster.
+ * Returns the tolerance for stalls to use: that of --tolerate, otherwise that
+ * of the existing cluster, otherwise the default for a new cluster.
  */
 unsigned cluster_steps_tolerance_s(const struct cluster_tolerance *tolerance);
 
 /*
- * Returns the explanation of where a new cluster's tolerance comes from, worded
- * as the end of a sentence.
+ * Returns the explanation of where a new cluster's tolerance for stalls comes
+ * from, worded as the end of a sentence.
  */
 const char *cluster_steps_origin(const struct cluster_tolerance *tolerance);
 
-/* Adds "totem" and its timers to the last step. */
+/*
+ * Adds the argument "totem" and Corosync's timers for this tolerance for stalls
+ * to the plan's last step.
+ */
 void cluster_steps_totem(unsigned tolerance_s, struct plan *plan);
 
 /*
- * Adds the step gaussha tolerate. It can run only once the database serves
- * clients.
+ * Adds a step that runs gaussha tolerate, which is possible only once the
+ * database serves clients.
  */
 void cluster_steps_tolerate(unsigned tolerance_s, struct plan *plan);
 
@@ -53,7 +56,7 @@ void cluster_steps_tolerate(unsigned tolerance_s, struct plan *plan);
 void cluster_steps_authorise(
     const struct cluster_node *nodes, unsigned nnodes, struct plan *plan);
 
-/* Adds "pcs cluster setup" with the settings for this tolerance. */
+/* Adds "pcs cluster setup" with the settings for this tolerance for stalls. */
 void cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
     unsigned nnodes, unsigned tolerance_s, const char *origin,
     struct plan *plan);
@@ -87,8 +90,8 @@ void cluster_steps_address(
     struct plan *plan, const char *name, const char *vip);
 
 /*
- * Adds the colocation and the order that tie the virtual IP to the primary.
- * option is an option for the colocation, or "".
+ * Adds the colocation and the order that tie the virtual IP to the primary. The
+ * argument "option" is a pcs option for the colocation, or "".
  */
 void cluster_steps_bind(
     struct plan *plan, const char *name, const char *clone, const char *option);

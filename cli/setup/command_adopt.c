@@ -31,7 +31,8 @@
 #include "lib/phrase.h"
 
 /*
- * The first GaussHA version whose resource agent has the parameter "release".
+ * The first GaussHA version whose resource agent has the parameter "release",
+ * which lets the resource stop while the database keeps running.
  */
 #define RELEASE_SINCE "0.2.0"
 #define RELEASE_MS    10000
@@ -235,7 +236,10 @@ find_deleted(
 struct resource_release {
 	const struct arguments *arguments;
 	struct check_cluster cluster;
-	/* NULL if an interrupted command has deleted the resource. */
+	/*
+	 * The database's resource; NULL if an interrupted command has deleted
+	 * it.
+	 */
 	const struct cib_database *database;
 	char name[CIB_NAME_MAX];
 	bool uses_archiver, has_wal_limit;
@@ -337,8 +341,11 @@ describe_release(void *state, const struct driver_attempt *attempt,
 	return true;
 }
 
-/* Prints the result.  After an interruption there may be no primary, because
- * nothing promotes a standby once release=true is set. */
+/*
+ * Prints the result. After an interruption there may be no primary, because
+ * nothing promotes a standby once the resource has release=true, which hands
+ * the database back to the administrator.
+ */
 static void
 print_undo_result(bool was_interrupted)
 {

@@ -14,7 +14,7 @@ struct adopt_facts;
 struct create_facts;
 
 /*
- * Prints the plan of gaussha create. applies is true if its commands will be
+ * Prints the plan of gaussha create. "applies" is true if its commands will be
  * run after the user's confirmation, and false if they are only shown.
  */
 void create_print_plan(const struct plan *plan, const struct adopt_facts *facts,

@@ -37,7 +37,7 @@ struct import {
 	struct node_conf conf;
 	struct plan_host local;
 	struct check_cluster cluster;
-	bool is_begun; /* the cluster has the database's resource */
+	bool is_begun; /* the cluster already has the database's resource */
 	struct plan plan;
 };
 
@@ -114,8 +114,8 @@ plan_of_file(struct import *it, struct why *why)
 	const char *path = it->arguments->operand;
 	struct node_conf *conf = &it->conf;
 	/*
-	 * text is larger than bytes, because two bytes of UTF-16 can become
-	 * three of UTF-8.
+	 * The buffer "text" is larger than the buffer "bytes", because two
+	 * bytes of UTF-16 can become three of UTF-8.
 	 */
 	static char bytes[FILE_MAX], text[FILE_MAX * 2];
 	size_t n;

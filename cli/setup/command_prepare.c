@@ -31,7 +31,10 @@ struct preparation {
 	struct prepare_options options;
 	char password[PASSWORD_MAX]; /* "" until it is read */
 	struct plan plan;
-	/* Number of steps up to the archive's unpacking, or 0. */
+	/*
+	 * The number of the plan's steps up to and including the archive's
+	 * unpacking, or 0.
+	 */
 	unsigned nunpacking;
 };
 

@@ -408,8 +408,11 @@ observe_settings(struct create_facts *facts)
 	facts->adopt.has_wide_socket = settings.has_wide_socket;
 }
 
-/* Sets is_new if an earlier gaussha create has made the database, but not its
- * resource.  The port may then not be configured yet. */
+/*
+ * Sets is_new if an earlier gaussha create has made the database, but not its
+ * resource. If that database has no port configured yet, the argument "port" is
+ * used.
+ */
 static void
 find_earlier_attempt(unsigned port, struct create_facts *facts)
 {
@@ -531,8 +534,8 @@ observe_programs(struct create_facts *facts)
 
 	facts->has_programs = tool_run(argv, &tool, &why);
 	/*
-	 * Skip the trial start if the resource exists, because gaussha check
-	 * tests its programs.
+	 * Do not test whether openGauss's programs start if the resource
+	 * exists, because gaussha check tests them then.
 	 */
 	if (facts->has_programs &&
 	    decide_resources_find(&facts->adopt) == NULL &&

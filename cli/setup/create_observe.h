@@ -39,8 +39,8 @@ struct create_directory {
 	char unmounted[PATH_MAX]; /* an unmounted mount point above it, or "" */
 	char stray[NAME_MAX + 1]; /* a file that is in the way, or "" */
 	/*
-	 * It has only the files that the resource agent writes into an empty
-	 * directory: NO_DATA_PLACEHOLDER_FILES.
+	 * The directory has only the files that the resource agent writes into
+	 * an empty directory: NO_DATA_PLACEHOLDER_FILES.
 	 */
 	bool is_placeholder;
 	bool is_finished;  /* CREATE_FINISHED exists */
@@ -50,21 +50,22 @@ struct create_directory {
 	bool runs_initdb;
 };
 
-/* Another node's files. */
+/* What is known about the files on another node. */
 struct create_peer {
 	enum content content; /* what the node's data directory contains */
-	bool lacks_cluster;   /* it has no corosync.conf */
+	bool lacks_cluster;   /* the node has no corosync.conf */
 	struct why silence;   /* why pcsd did not answer, or "" */
 };
 
 /* A host's properties, as reported by its pcsd. */
 struct create_pcsd {
-	char hostname[64]; /* without the domain; "" if unknown */
-	int64_t ahead_s;   /* seconds by which its clock is ahead of ours */
+	/* The host's name without the domain; "" if unknown. */
+	char hostname[64];
+	int64_t ahead_s; /* seconds by which its clock is ahead of ours */
 };
 
 struct create_facts {
-	char hostname[64]; /* without the domain */
+	char hostname[64]; /* this host's name without the domain */
 	unsigned nnodes;
 	/* nodes[0] is the local node */
 	struct cluster_node nodes[OPERANDS_MAX];
@@ -78,9 +79,15 @@ struct create_facts {
 	/* The node's pcsd does not accept connections. */
 	bool lacks_pcsd[OPERANDS_MAX];
 	struct create_pcsd pcsd[OPERANDS_MAX];
-	/* SELinux confines the daemons: see plan_host.h. */
+	/*
+	 * SELinux is enforcing without its module "unconfined", and so
+	 * restricts the daemons; see host_selinux_confines_daemons().
+	 */
 	bool is_confined;
-	/* About the cluster in the local corosync.conf, if there is one. */
+	/*
+	 * The following members describe the cluster in the local
+	 * corosync.conf, if there is one.
+	 */
 	bool has_cluster, is_other_cluster, has_device, is_online;
 	bool runs_corosync;
 	/*
@@ -89,13 +96,13 @@ struct create_facts {
 	 */
 	bool hides_resources;
 	/*
-	 * The quorum device's address and relay; "" unless its model is
-	 * gateway.
+	 * The quorum device's gateway addresses and its option "relay"; ""
+	 * unless its model is "gateway".
 	 */
 	char device_gateway[SETTINGS_VALUE_MAX], device_relay[16];
 	/* Whether this node starts each unit at boot. */
 	enum known enabled[UNITS_COUNT];
-	bool has_example; /* see plan_host.h */
+	bool has_example; /* corosync.conf is the example of Debian's package */
 	char gateway[64]; /* gateway of the default route, or "" */
 	/*
 	 * The virtual IPs, with prefix lengths. An address that was typed
@@ -124,8 +131,8 @@ struct create_facts {
 	struct why unusable; /* why the data cannot be used, or "" */
 	/*
 	 * A running database of another user. It is set only if no directory
-	 * was named and the usual owner runs no database; otherwise its datadir
-	 * is "".
+	 * was named and the expected owner (see host_usual_owner()) runs no
+	 * database; otherwise its datadir is "".
 	 */
 	struct adopt_server stranger;
 	/* facts about the database and its resources */
@@ -142,8 +149,8 @@ struct create_facts {
 bool create_directory_has_data(const char *datadir);
 
 /*
- * Examines a data directory that has no database. fstab is the path of the file
- * /etc/fstab.
+ * Examines a data directory that has no database. The argument "fstab" is the
+ * path of the file /etc/fstab.
  */
 void create_observe_directory(const char *datadir, const char *owner,
     const char *fstab, struct create_directory *ret_directory);

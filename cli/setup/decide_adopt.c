@@ -59,9 +59,11 @@ suggest_rule(const struct adopt_facts *facts, struct finding *finding,
 	suggest_gs_guc(facts, finding, "-h", rule);
 }
 
-/* Every standby must stream before the takeover.  Otherwise the keepers cannot
- * know which nodes have the acknowledged commits, and writes would wait for the
- * missing standby. */
+/*
+ * Every standby must stream before the cluster takes over the database.
+ * Otherwise the keepers cannot know which nodes have the acknowledged commits,
+ * and writes would wait for the missing standby.
+ */
 static void
 check_standbys(const struct adopt_facts *facts, struct findings *findings)
 {
@@ -105,8 +107,10 @@ check_managers(const struct adopt_facts *facts, struct findings *findings)
 		    "%s", facts->managers[i].remedy);
 }
 
-/* RemoveIPC endangers the database with or without the cluster, so it does not
- * prevent the takeover. */
+/*
+ * systemd's RemoveIPC endangers the database with or without the cluster, so it
+ * does not prevent gaussha adopt.
+ */
 static void
 check_ipc(const struct adopt_facts *facts, struct findings *findings)
 {
@@ -117,8 +121,10 @@ check_ipc(const struct adopt_facts *facts, struct findings *findings)
 		finding->severity = SEVERITY_WARNING;
 }
 
-/* Wide socket permissions are only a warning here, and do not prevent the
- * takeover. */
+/*
+ * A Unix socket to which other users can connect is only a warning here, and
+ * does not prevent gaussha adopt.
+ */
 static void
 check_socket(const struct adopt_facts *facts, struct findings *findings)
 {

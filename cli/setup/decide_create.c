@@ -225,14 +225,19 @@ check_stranger(const struct adopt_server *stranger, struct findings *findings)
 	    "gaussha create NODES --datadir %s", directory);
 }
 
-/* Checks the settings of a database that is not yet a resource; gaussha check
- * covers the others.  stop is the command that stops the server. */
+/*
+ * Checks the settings of a database that is not yet a resource; gaussha check
+ * covers the others. The argument "stop" is the command that stops the server.
+ */
 static void
 check_settings(const struct create_facts *facts, const char *stop,
     struct findings *findings)
 {
 	const struct adopt_facts *adopt = &facts->adopt;
-	/* A server without replconninfo has to be stopped anyway. */
+	/*
+	 * A server without replconninfo is treated as stopped, because it has
+	 * to be stopped for the setup anyway.
+	 */
 	bool is_running =
 	    facts->data == CREATE_DATA_SERVES && facts->names_peers;
 
@@ -426,8 +431,9 @@ choose_gateway(const struct create_facts *facts, const char *requested)
 
 /*
  * Plans to raise Corosync's timers with pcs in a cluster that has no database
- * yet. An earlier gaussha create may have failed because its tolerance was too
- * low, and gaussha tolerate cannot be used, because it needs a working cluster.
+ * yet. An earlier gaussha create may have failed because its tolerance for
+ * stalls was too low, and gaussha tolerate cannot be used, because it needs a
+ * working cluster.
  */
 static void
 plan_first_timers(const struct create_facts *facts, struct plan *plan)
@@ -749,9 +755,9 @@ decide_create_plan(const struct create_facts *facts,
 		current = plan_undo(
 		    facts, options->resources.database, ret_plan, &after);
 	/*
-	 * Pass facts, not the local copy, because the plan keeps pointers to
-	 * facts->owner. The two differ only in the resources, which plan_data()
-	 * does not read.
+	 * Pass "facts", not the local copy "current", because the plan keeps
+	 * pointers to facts->owner. The two differ only in the resources, which
+	 * plan_data() does not read.
 	 */
 	if (decide_resources_find(&current->adopt) == NULL)
 		plan_data(facts, ret_plan);

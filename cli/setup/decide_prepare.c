@@ -17,11 +17,11 @@
 	" >/etc/modules-load.d/gaussha.conf"
 
 /*
- * Returns true if another program, or a cluster's watchdog_device, may depend
- * on the names of the watchdog devices. Then softdog must not be listed in
- * modules-load.d, which would load it before the hardware's drivers, so that it
- * would take /dev/watchdog and shift their numbers. The keeper's unit loads
- * softdog anyway, later in the boot.
+ * Returns true if another program, or a resource's parameter "watchdog_device",
+ * may depend on the names of the watchdog devices. Then softdog must not be
+ * listed in modules-load.d, which would load it before the hardware's drivers,
+ * so that it would take /dev/watchdog and shift their numbers. The keeper's
+ * unit loads softdog anyway, later in the boot.
  */
 static bool
 must_keep_names(const struct watchdog_survey *survey, bool has_cluster)

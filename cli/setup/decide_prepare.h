@@ -21,7 +21,7 @@ struct plan;
  * Adds the steps of gaussha prepare that provide the kernel's software
  * watchdog, now and after a boot, if the server has no better one.
  *
- * has_cluster: the server is a node already.
+ * has_cluster is true if the server is already a node of a cluster.
  */
 void decide_softdog(
     const struct host_watchdog *host, bool has_cluster, struct plan *plan);

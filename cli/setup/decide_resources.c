@@ -340,9 +340,11 @@ plan_standbys(const struct adopt_facts *facts,
 	plan_step_last(plan)->await = PLAN_AWAIT_STANDBYS;
 }
 
-/* Adds gaussha tolerate if the tolerance changes, or needs longer timeouts than
- * new resources have by default.  A cluster without a tolerance keeps its
- * timers, unless --tolerate is given. */
+/*
+ * Adds a step that runs gaussha tolerate if the tolerance for stalls changes,
+ * or needs longer timeouts than new resources have by default. A cluster
+ * without a tolerance keeps its timers, unless --tolerate is given.
+ */
 static void
 plan_tolerance(const struct cluster_tolerance *tolerance, bool adds_resources,
     struct plan *plan)

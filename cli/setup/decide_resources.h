@@ -26,7 +26,7 @@ struct resource_options {
 const struct cib_database *decide_resources_find(
     const struct adopt_facts *facts);
 
-/* Returns the address whose resource has this name, or NULL. */
+/* Returns the virtual IP whose resource has this name, or NULL. */
 const struct cib_vip *decide_resources_find_vip(
     const struct cib *cib, const char *name);
 

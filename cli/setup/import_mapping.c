@@ -17,7 +17,8 @@
 
 #define LOST_S             10 /* MogHA's default of primary_lost_timeout */
 #define DOUBLE_PRIMARY_MAX 3600
-#define MINUTES_MAX        1440 /* the limit of restart_window, a day */
+/* The maximum of the resource parameter "restart_window": one day. */
+#define MINUTES_MAX 1440
 
 bool
 import_mapping_is_on(const char *value)
@@ -186,7 +187,7 @@ static const struct {
 	    "not needed: the VIP agent announces the address itself" },
 };
 
-/* The checks for the values that the plan uses. */
+/* The functions that validate those MogHA settings which the plan uses. */
 static const struct {
 	const char *section, *name;
 	bool (*fits)(const char *value);
@@ -230,7 +231,10 @@ is_row(const char *row_section, const char *row_name, const char *section,
 		   : strcmp(row_section, section) == 0;
 }
 
-/* Returns NULL for an unknown setting. */
+/*
+ * Returns the text on what replaces this setting of MogHA, or NULL for an
+ * unknown setting.
+ */
 static const char *
 find_action(const char *section, const char *name)
 {
@@ -267,7 +271,10 @@ complaint_about(
 	if (number_of(section, "host") > IMPORT_HOSTS_MAX ||
 	    number_of(section, "zone") > IMPORT_ZONES_MAX)
 		return "is of a host above [host9] or a zone above [zone3]";
-	/* A host without an ip is left out. */
+	/*
+	 * A host section without the setting "ip" is left out of the plan, so
+	 * its values are not checked.
+	 */
 	if (number_of(section, "host") > 0 &&
 	    node_conf_value(conf, section, "ip")[0] == '\0')
 		return "";
@@ -372,8 +379,8 @@ is_plain(char c)
 }
 
 /*
- * Makes a cluster name from the allowed characters of name, followed by a hash
- * of the whole name.
+ * Makes a cluster name from the allowed characters of "name", followed by a
+ * hash of the whole name.
  */
 static void
 shorten_name(const char *name, char ret_cluster[IMPORT_CLUSTER_MAX])

@@ -39,8 +39,9 @@ bool import_mapping_restarts(
     const char *text, unsigned *ret_times, unsigned *ret_seconds);
 
 /*
- * Returns the valid tolerance that is nearest to MogHA's primary_lost_timeout.
- * No value is refused, because earlier versions of gaussha import accepted any.
+ * Returns the valid tolerance for stalls that is nearest to MogHA's
+ * primary_lost_timeout. No value is refused, because earlier versions of
+ * gaussha import accepted any.
  */
 unsigned import_mapping_tolerance_s(const struct node_conf *conf);
 

@@ -181,8 +181,8 @@ import_check(struct import_conversion *conversion)
 }
 
 /*
- * Adds a note about an obstacle to the plan. --apply reports only the first
- * obstacle, because the others may follow from it.
+ * Adds a note to the plan about a reason why it cannot be applied. --apply
+ * reports only the first such reason, because the others may follow from it.
  */
 static void
 note_obstacle(const struct import_conversion *conversion, const struct why *why)
@@ -446,8 +446,10 @@ config(const struct import_conversion *conversion, const char *name)
 	return value(conversion, "config", name);
 }
 
-/* Reads the next address that differs from the host's ip.  Returns false at the
- * end of the list. */
+/*
+ * Reads the next address that differs from the host's setting "ip". Returns
+ * false at the end of the list.
+ */
 static bool
 next_link(const char **list, const char *ip, char ret_link[NODE_CONF_NAME_MAX])
 {
@@ -716,8 +718,8 @@ plan_vip(const struct import_conversion *conversion, unsigned number,
 }
 
 /*
- * Plans longer timeouts if the tolerance needs them. An existing cluster keeps
- * its tolerance, or its timers if it has no tolerance.
+ * Plans longer timeouts if the tolerance for stalls needs them. An existing
+ * cluster keeps its tolerance, or its timers if it has no tolerance.
  */
 static void
 plan_timeouts(const struct import_conversion *conversion)

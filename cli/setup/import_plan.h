@@ -32,8 +32,10 @@ struct import_conversion {
 	struct why *why;
 	unsigned nhosts;
 	char hosts[IMPORT_HOSTS_MAX][8]; /* section names: "host1" */
-	/* Their node names.  A host that is not a member yet is named after its
-	 * section. */
+	/*
+	 * The node name of each host. A host that is not a cluster member yet
+	 * is named after its section of node.conf.
+	 */
 	char names[IMPORT_HOSTS_MAX][SETTINGS_VALUE_MAX];
 	/* The host is a member of the cluster that runs on this machine. */
 	bool is_member[IMPORT_HOSTS_MAX];

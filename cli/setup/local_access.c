@@ -21,7 +21,10 @@ static const struct {
 
 #define NCHOICES (sizeof(choices) / sizeof(choices[0]))
 
-/* Prints the meaning of this value, or of all values if it is NULL. */
+/*
+ * Prints the meaning of this value of the parameter "local_access", or of all
+ * its values if "value" is NULL.
+ */
 static void
 print_choices(const char *value, FILE *out)
 {

@@ -83,7 +83,7 @@ without_quotes(struct span value)
 	return value;
 }
 
-/* Returns false if the text does not fit. */
+/* Copies the text. Returns false if it does not fit. */
 static bool
 copy_span(struct span span, char *ret_text, size_t size)
 {

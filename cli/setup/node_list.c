@@ -55,7 +55,7 @@ node_list_resolve(struct cluster_node *node, struct why *ret_problem)
 		    node->name, gai_strerror(error), node->name);
 		return;
 	}
-	/* Prefers IPv4. */
+	/* Choose an IPv4 address if the name has one. */
 	for (const struct addrinfo *at = found; at != NULL; at = at->ai_next) {
 		char text[64];
 

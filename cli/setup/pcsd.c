@@ -38,8 +38,10 @@ copy_checked(const char *text, const char *allowed, char *ret_text, size_t size)
 	return n > 0 && n < size && strspn(text, allowed) == n;
 }
 
-/* Returns NULL unless the member exists and has this type.  object may be
- * NULL. */
+/*
+ * Returns the member of a JSON object, or NULL unless it exists and has this
+ * type. "object" may be NULL.
+ */
 static struct json_object *
 member(struct json_object *object, const char *key, enum json_type type)
 {
@@ -59,7 +61,10 @@ member_text(struct json_object *object, const char *key)
 	return value == NULL ? "" : json_object_get_string(value);
 }
 
-/* Returns NULL beyond the end of the list, or if there is no such list. */
+/*
+ * Returns an element of a JSON list, or NULL if the index is beyond its end or
+ * there is no such list.
+ */
 static struct json_object *
 element(struct json_object *object, const char *key, size_t i)
 {
@@ -336,14 +341,14 @@ pcsd_status_query(struct create_facts *facts)
 #define USUAL_DATADIR USUAL_DIRECTORY "/db"
 #define BITS          32
 /*
- * A stored number has one file for each bit, and one more file that shows that
- * the number is complete.
+ * A number that other nodes read through pcsd is stored as empty files: one for
+ * each bit that is set, and one more that shows that the number is complete.
  */
 #define FILES    (BITS + 1)
 #define MARK_MAX 64
 
 /*
- * Writes the path of the file for one bit of a stored number. subject is the
+ * Writes the path of the file for one bit of a stored number. "subject" is the
  * directory that the number describes, such as GAUSSHOME.
  */
 static void

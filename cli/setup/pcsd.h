@@ -61,7 +61,7 @@ void pcsd_status_query(struct create_facts *facts);
 
 /*
  * Fills in facts->pcsd from the output of "pcs --debug pcsd status", which
- * includes the HTTP headers of the replies. now is the local time in seconds
+ * includes the HTTP headers of the replies. "now" is the local time in seconds
  * since 1970. Pure.
  */
 void pcsd_status_parse(

@@ -170,7 +170,10 @@ plain_text_char(const char *at, char *ret_ascii)
 		{ "\t", ' ' },
 		{ "\xc2\xa0", ' ' },     /* no-break space */
 		{ "\xe3\x80\x80", ' ' }, /* ideographic space */
-		/* Left where two files were concatenated. */
+		/*
+		 * A byte-order mark remains in the middle of a text where two
+		 * files were concatenated.
+		 */
 		{ BYTE_ORDER_MARK, ' ' },
 		{ "\xef\xbc\x9d", '=' },
 		{ "\xef\xbc\x9a", ':' },

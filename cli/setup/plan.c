@@ -84,8 +84,8 @@ plan_step_add_list(struct plan *plan, const char *list)
 }
 
 /*
- * Parts of a format are used below. The compiler has checked the whole format
- * in the caller.
+ * The code below passes parts of a format to printf functions. That is safe,
+ * because the compiler has checked the whole format in the caller.
  */
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
@@ -178,7 +178,10 @@ plan_step_initdb(struct plan *plan, const char *datadir, const char *owner)
 	plan_step_last(plan)->awaited = "gs_initdb, which can take two minutes";
 }
 
-/* Returns NULL if the step has no argument NAME=VALUE. */
+/*
+ * Returns VALUE from the step's argument NAME=VALUE, or NULL if it has no such
+ * argument.
+ */
 static const char *
 find_value(const struct plan_step *step, const char *name)
 {

@@ -42,7 +42,10 @@ struct plan_step {
 	 */
 	const char *input;
 	int input_fd;
-	/* The step first waits until all nodes have set their packet filter. */
+	/*
+	 * The step first waits until all nodes have installed their packet
+	 * filter rules.
+	 */
 	bool needs_rules;
 	/* The step starts the server, through server_start_closed(). */
 	bool starts_server;
@@ -74,7 +77,7 @@ struct plan {
 	struct {
 		const char *owner;
 		unsigned port, nnodes;
-	} rules;           /* the packet filter's parameters, for needs_rules */
+	} rules;           /* the packet filter that needs_rules awaits */
 	char quorum[1280]; /* the section "quorum" for corosync.conf */
 	/* The gateways for the quorum device, or "". */
 	char gateways[3 * NODE_CONF_VALUE_MAX + 1];
@@ -83,10 +86,17 @@ struct plan {
 	unsigned tolerance_s;
 	bool keeps_other_timers; /* an existing cluster keeps its timers */
 	char cluster_comment[192];
-	const char *local_access; /* see local_access.h; NULL if not chosen */
+	/*
+	 * The chosen value of the resource parameter "local_access" (see
+	 * local_access.h); NULL if none was chosen.
+	 */
+	const char *local_access;
 	unsigned nnotes;
-	struct why notes[PLAN_NOTES_MAX]; /* see plan_note() */
-	struct why obstacle;              /* why --apply would fail, or "" */
+	/*
+	 * Remarks that the administrator must read before following the plan.
+	 */
+	struct why notes[PLAN_NOTES_MAX];
+	struct why obstacle; /* why --apply would fail, or "" */
 };
 
 /*
@@ -119,8 +129,8 @@ void plan_step_arg(struct plan *plan, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /*
- * In every step that has the argument "after", inserts word as the next
- * argument.
+ * In every step that has an argument equal to "after", inserts "word" as the
+ * next argument.
  */
 void plan_step_insert(struct plan *plan, const char *after, const char *word);
 
@@ -135,7 +145,10 @@ void plan_step_quote(
 void plan_note(struct plan *plan, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* The line that plan_step_initdb() adds to postgresql.conf. */
+/*
+ * The line that plan_step_initdb() adds to postgresql.conf, by which a repeated
+ * gaussha create recognises its own database.
+ */
 #define PLAN_STEP_MADE "# made by gaussha create"
 
 /*

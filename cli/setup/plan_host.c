@@ -63,7 +63,10 @@ add_address(struct plan_host *local, const char *node, const char *address)
 	local->naddresses++;
 }
 
-/* Adds the link as it is written, and the addresses to which it resolves. */
+/*
+ * Adds a node's link address as corosync.conf writes it, and the IP addresses
+ * to which it resolves.
+ */
 static void
 add_link(struct plan_host *local, const char *node, const char *link)
 {

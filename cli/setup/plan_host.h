@@ -88,9 +88,12 @@ bool host_parse_default_route(const char *text, char ret_gateway[64]);
 
 bool host_find_default_route(char ret_gateway[64]);
 
-/* Returns true if SELinux is enforcing and its module "unconfined" was removed
- * or disabled.  Relabelling does not help then, because cluster_t also gets its
- * rights from that module.  root is "", or a directory that stands for "/". */
+/*
+ * Returns true if SELinux is enforcing and its module "unconfined" was removed
+ * or disabled. Relabelling does not help then, because cluster_t also gets its
+ * rights from that module. The argument "root" is "", or a directory that
+ * stands for "/".
+ */
 bool host_selinux_confines_daemons(const char *root);
 
 #endif

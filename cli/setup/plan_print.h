@@ -29,8 +29,10 @@ void plan_print_steps(
 
 void plan_print_notes(const struct plan *plan, FILE *out);
 
-/* Prints the consequences of replication_access=nodes and local_access, and
- * how to change them. */
+/*
+ * Prints the consequences of replication_access=nodes and of the parameter
+ * "local_access", and how to change them.
+ */
 void plan_print_access(const struct plan *plan, FILE *out);
 
 /*

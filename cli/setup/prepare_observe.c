@@ -124,9 +124,9 @@ default_zone_has(const char *kind, const char *item)
 }
 
 /*
- * Returns true if the default zone opens this item. If it does not, but a rich
- * rule or another zone names the item, the administrator has written rules for
- * it, and facts->is_narrowed is set.
+ * Returns true if the default zone of firewalld opens this service or port. If
+ * it does not, but a rich rule or another zone names it, the administrator has
+ * written rules for it, and facts->is_narrowed is set.
  */
 static bool
 is_open(const char *zones, const char *kind, const char *item,

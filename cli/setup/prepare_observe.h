@@ -14,7 +14,7 @@
 #include "lib/account.h"
 
 struct prepare_service {
-	const char *name; /* NULL if it is not installed */
+	const char *name; /* the service's name; NULL if it is not installed */
 	bool is_on;       /* running, and enabled at boot */
 };
 
@@ -25,7 +25,7 @@ struct prepare_facts {
 	bool keeps_time; /* another time service runs */
 	bool has_firewall;
 	bool is_open; /* the cluster's ports are open to the nodes */
-	/* See lib/firewalld_sets.h. */
+	/* lib/firewalld_sets.h explains the firewall rules checked below. */
 	/* firewalld's service for the cluster is open to every host. */
 	bool opens_service;
 	bool has_service_rules, has_order;
@@ -46,17 +46,19 @@ struct prepare_facts {
 	bool profile_names_libraries;
 	struct host_watchdog watchdog;
 	/*
-	 * This server has the keeper's records of a cluster that it has left.
+	 * This server still has the keeper's stored state from a cluster that
+	 * it has left.
 	 */
 	bool has_former_records;
 	bool has_cluster;             /* this server is a node of a cluster */
-	bool has_example;             /* see plan_host.h */
+	bool has_example;             /* corosync.conf is Debian's example */
 	bool has_password;            /* hacluster has a password */
 	char owner[ACCOUNT_NAME_MAX]; /* owner of the database */
 	/*
-	 * True if the owner is certain: it is omm, or root has given it the
-	 * directory for the data. Any other user may own openGauss's directory
-	 * by chance, because tar run by root keeps the user ids of the archive.
+	 * True if the database's owner is known for certain: it is omm, or root
+	 * has given it the directory for the data. Any other user may own
+	 * openGauss's directory by chance, because tar run by root keeps the
+	 * user ids of the archive.
 	 */
 	bool is_owner_sure;
 	bool has_owner;    /* the user exists */

@@ -11,7 +11,7 @@
 
 #define RETRY_MS 100
 
-/* Returns a socket that is connecting, or -1. */
+/* Starts a non-blocking connection. Returns its socket, or -1. */
 static int
 start_connect(const char *address, unsigned port)
 {

@@ -14,8 +14,11 @@ const char *vip_address_error(const char *text);
 /* Returns true if the address has a prefix length that includes other hosts. */
 bool vip_address_spans(const char *text);
 
-/* Returns true if other is the broadcast address of text's network. Outside of
- * that network, or if text has no prefix length, /24 is assumed. */
+/*
+ * Returns true if the address "other" is the broadcast address of the network
+ * of the address "text". If "other" is outside of that network, or if "text"
+ * has no prefix length, /24 is assumed.
+ */
 bool vip_address_broadcasts(const char *text, const char *other);
 
 #endif

@@ -32,8 +32,8 @@
 #define SOCKETS_MAX     16
 #define CONNECTIONS_MAX 500 /* below the usual limit of 1024 descriptors */
 /*
- * When all slots are in use, a new connection from a host that already has this
- * many connections replaces one of them.
+ * When all CONNECTIONS_MAX slots are in use, a new connection from a host that
+ * already has this many connections replaces one of that host's.
  */
 #define SHARE (CONNECTIONS_MAX / 4)
 /* The most connections that are accepted in a row. */
@@ -141,8 +141,8 @@ is_older(const struct health_connection *a, const struct health_connection *b)
 }
 
 /*
- * Returns true if the connection is open and comes from source, or from any
- * host if source is NULL.
+ * Returns true if the connection is open and comes from the address "source",
+ * or from any host if "source" is NULL.
  */
 static bool
 is_open_from(
@@ -153,8 +153,11 @@ is_open_from(
 		   memcmp(&connection->source, source, sizeof(*source)) == 0);
 }
 
-/* Closes the source's oldest connection that has not sent its request yet or,
- * if all have, its oldest one.  Returns the slot, or NULL if none is open. */
+/*
+ * Closes the oldest connection from the address "source" that has not sent its
+ * request yet or, if all have, the oldest one. Returns the freed slot, or NULL
+ * if no connection is open.
+ */
 static struct health_connection *
 close_oldest_idle(const struct in6_addr *source)
 {
@@ -308,7 +311,7 @@ prepare_listener(int listener)
 	    sizeof(timeout_ms));
 }
 
-/* Returns only if poll() fails. */
+/* Serves connections in an endless loop. Returns only if poll() fails. */
 static void
 run_server(int nsockets, const char *database)
 {
@@ -338,7 +341,10 @@ run_server(int nsockets, const char *database)
 	}
 }
 
-/* Returns false if the request is too long, or incomplete after the timeout. */
+/*
+ * Reads one HTTP request from standard input. Returns false if it is too long,
+ * or incomplete after the timeout.
+ */
 static bool
 read_request(char *text, size_t size)
 {

@@ -3,7 +3,10 @@
 
 #include <string.h>
 
-/* Without a lease this primary may already have been replaced. */
+/*
+ * A primary counts only while it holds its lease, because otherwise another
+ * node may already have been promoted.
+ */
 static bool
 serves_writes(const struct balancer_facts *facts)
 {
@@ -62,17 +65,25 @@ static const struct {
 	const char *path;
 	bool (*holds)(const struct balancer_facts *facts);
 } endpoints[] = {
-	{ "/", serves_writes }, { "/primary", serves_writes },
-	{ "/master", serves_writes }, { "/leader", serves_writes },
-	{ "/read-write", serves_writes }, { "/replica", serves_reads },
-	{ "/read-only", serves_either }, { "/sync", is_synchronous },
+	{ "/", serves_writes },
+	{ "/primary", serves_writes },
+	{ "/master", serves_writes },
+	{ "/leader", serves_writes },
+	{ "/read-write", serves_writes },
+	{ "/replica", serves_reads },
+	{ "/read-only", serves_either },
+	{ "/sync", is_synchronous },
 	{ "/synchronous", is_synchronous },
 	{ "/read-only-sync", is_synchronous_or_primary },
-	{ "/async", is_asynchronous }, { "/asynchronous", is_asynchronous },
-	{ "/standby-leader", is_standby_leader }, { "/health", runs },
-	{ "/readiness", serves_either }, { "/liveness", has_keeper },
+	{ "/async", is_asynchronous },
+	{ "/asynchronous", is_asynchronous },
+	{ "/standby-leader", is_standby_leader },
+	{ "/health", runs },
+	{ "/readiness", serves_either },
+	{ "/liveness", has_keeper },
 	{ "/patroni", has_keeper },
-	{ "/cluster", runs }, /* only reached if there are no nodes to list */
+	/* This row is used only if the keeper's status has no nodes to list. */
+	{ "/cluster", runs },
 };
 
 static bool

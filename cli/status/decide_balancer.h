@@ -25,13 +25,16 @@ struct balancer_facts {
 	bool has_lease; /* holds its lease, so no other node can be promoted */
 	bool is_synchronous;
 	/*
-	 * In a region that follows another, the standby that streams from the
-	 * other region.
+	 * This node is the standby that streams from the other region, in a
+	 * region that follows another.
 	 */
 	bool is_leader;
 	bool knows_lag;
 	uint64_t lag; /* bytes behind the primary */
-	/* A standby has replayed at least up to here; 0 if unknown. */
+	/*
+	 * The WAL position up to which a standby is known to have replayed; 0
+	 * if unknown.
+	 */
 	struct lsn replayed;
 };
 

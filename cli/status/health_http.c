@@ -290,7 +290,7 @@ respond_cluster(FILE *out, const struct http_request *request,
 	respond(out, BALANCER_YES, "application/json", text, request);
 }
 
-/* Returns NULL if there is no memory. */
+/* Returns the text of the metrics, or NULL if memory is short. */
 static char *
 render_metrics(const struct health_status *status)
 {

@@ -28,14 +28,17 @@ struct http_request {
 /* Returns true once the blank line after the headers has been received. */
 bool http_request_is_whole(const char *text, size_t n);
 
-/* text is NUL-terminated.  Returns 0, or the HTTP status for the error. */
+/*
+ * Parses an HTTP request from the NUL-terminated text. Returns 0, or the HTTP
+ * status for the error.
+ */
 int http_request_read(const char *text, struct http_request *ret_request);
 
 /*
  * Returns the HTTP response to a request, after waiting for the keeper's
- * status. request is "" if it was incomplete. database is used if the request
- * names none, and may be "". The caller frees the response, which is NULL if
- * memory is short.
+ * status. "request" is "" if it was incomplete. "database" is used if the
+ * request names none, and may be "". The caller frees the response, which is
+ * NULL if memory is short.
  */
 char *health_respond(
     const char *request, const char *database, size_t *ret_size);

@@ -126,7 +126,7 @@ put_fencing(struct table *table, const struct history_fencing *fencing)
 	table_set(table, FENCING_PROOF, "%s", fencing->proof);
 }
 
-/* Prints nothing if no node was fenced. */
+/* Prints the table of fencings, or nothing if no node was fenced. */
 static void
 print_fencings(const struct history_fencing *fencing, FILE *out)
 {

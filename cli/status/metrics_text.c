@@ -225,13 +225,18 @@ slot_wal_retained(const struct point *point, int64_t *ret_value)
 /* clang-format on */
 #define DATABASE(member) MEMBER(status_database, member)
 #define NODE(member)     .of_nodes = true, MEMBER(status_node, member)
-/* The metric is omitted unless the keeper has sent its key. */
+/*
+ * With this initializer, a metric is omitted unless the keeper's status has the
+ * key named by "flag".
+ */
 #define IF_DATABASE(flag) .has_offset = offsetof(struct status_database, flag)
 #define IF_NODE(flag)     .has_offset = offsetof(struct status_node, flag)
 
 static const struct metric_family {
 	const char *name, *help;
-	/* Returns false if the value is unknown. NULL: the value is a MEMBER().
+	/*
+	 * Computes the metric, and returns false if its value is unknown. NULL
+	 * if the value is read directly from a member of the status.
 	 */
 	bool (*measure)(const struct point *point, int64_t *ret_value);
 	bool of_nodes, is_flag;

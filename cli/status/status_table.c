@@ -283,8 +283,10 @@ is_in_standby(const struct status_node *node, const char *in_standby)
 	       items_have(in_standby, node->name);
 }
 
-/* Returns true if the keepers are active but no node has the database: it was
- * returned to its administrator, or its agents have not started yet. */
+/*
+ * Returns true if the keepers are active but no node has the database: gaussha
+ * adopt --undo has released it, or its agents have not started yet.
+ */
 static bool
 is_unmanaged(const struct status_database *database)
 {
@@ -440,8 +442,10 @@ print_address(
 		output_line_format(out, "port %" PRId64, port);
 }
 
-/* Returns the id to print after the heading or the forecast: "" unless the
- * database has this finding and the output is a terminal. */
+/*
+ * Returns the finding's id to print after the heading or the failover forecast:
+ * "" unless the database has this finding and the output is a terminal.
+ */
 static const char *
 id_on_terminal(const struct status_database *database, enum finding_id id,
     const struct status_options *options)
@@ -693,8 +697,8 @@ print_lines(const char *text, FILE *out)
 }
 
 /*
- * Prints the status of one database. before is the same database in the
- * previous status, or NULL.
+ * Prints the status of one database. The argument "before" is the same database
+ * in the previous status, or NULL.
  */
 static void
 print_database(const struct keeper_status *status,

@@ -23,13 +23,16 @@ struct status_options {
 	 */
 	const struct keeper_status *before;
 	/*
-	 * A terminal also gets the virtual IP and plainer words. Other output
-	 * must not change, because scripts read it.
+	 * The output is a terminal, which also gets the virtual IP and plainer
+	 * wording. Other output must not change, because scripts read it.
 	 */
 	bool is_terminal;
 	const struct cib *cib; /* for looking up the virtual IPs; may be NULL */
 	struct table_layout *layout; /* NULL: the columns fit their texts */
-	/* Returns further lines about a database; may be NULL. */
+	/*
+	 * Returns lines on the settings in which a database's nodes differ; may
+	 * be NULL.
+	 */
 	const char *(*find_differences)(const struct keeper_status *status,
 	    const struct status_database *database);
 };

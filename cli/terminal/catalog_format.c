@@ -67,7 +67,7 @@ find_entry_part(const char *text, const char **ret_begin)
 	return end > begin ? end - begin : 0;
 }
 
-/* Returns the translation of the n bytes at begin, or NULL. */
+/* Returns the translation of the n bytes at "begin", or NULL. */
 static const char *
 look_up(const struct catalog *catalog, const char *begin, size_t n)
 {
@@ -91,8 +91,8 @@ catalog_text(const struct catalog *catalog, char ret_text[CATALOG_TEXT_MAX],
 		return snprintf(ret_text, CATALOG_TEXT_MAX, "%s", found) <
 		       CATALOG_TEXT_MAX;
 	/*
-	 * Do not look up a finished text that contains "%", because it could
-	 * match the entry of a format.
+	 * Do not look up an already formatted text that contains "%", because
+	 * it could match the catalog's entry for a printf() format.
 	 */
 	found = strchr(begin, '%') == NULL ? look_up(catalog, begin, n) : NULL;
 	return found != NULL && snprintf(ret_text, CATALOG_TEXT_MAX, "%.*s%s%s",
@@ -118,12 +118,17 @@ take_number(const char **at, va_list *ap)
 	return number;
 }
 
-/* Each spec is a conversion from a format that the compiler has checked. */
+/*
+ * A non-literal format is safe below, because each "spec" is one conversion
+ * from a format that the compiler has checked.
+ */
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
 
-/* Formats the next numeric argument into texts.  spec has "*" for the width and
- * the precision.  Returns false for an unsupported conversion. */
+/*
+ * Formats the next numeric argument into "texts". The conversion "spec" has "*"
+ * for the width and the precision. Returns false for an unsupported conversion.
+ */
 static bool
 take_value(const char *spec, int width, int precision, va_list *ap,
     struct buffer *texts)
@@ -155,8 +160,10 @@ take_value(const char *spec, int width, int precision, va_list *ap,
 
 #pragma GCC diagnostic pop
 
-/* Formats the argument of one conversion; at points behind its "%".  Returns
- * the position of the conversion's letter, or NULL on failure. */
+/*
+ * Formats the argument of one conversion; the pointer "at" is just after its
+ * "%". Returns the position of the conversion's letter, or NULL on failure.
+ */
 static const char *
 take_argument(const char *at, va_list *ap, struct format_arguments *arguments)
 {

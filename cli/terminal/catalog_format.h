@@ -14,10 +14,13 @@
 #define CATALOG_TEXT_MAX 4096
 
 struct catalog {
-	/* These return NULL if they have no translation. */
+	/*
+	 * These callbacks look up a translation, and return NULL if there is
+	 * none.
+	 */
 	const char *(*find_entry)(const char *english);
 	const char *(*find_formatted)(const char *english);
-	/* Returns the number of columns that a terminal needs. */
+	/* Returns how many columns the text occupies on a terminal. */
 	size_t (*width)(const char *text);
 };
 

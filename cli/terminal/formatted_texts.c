@@ -39,7 +39,9 @@ formatted_texts_key(const char *english)
 	return (int64_t)strlen(english) << 32 | fnv1a(english);
 }
 
-/* Returns TEXTS_MAX if the key is not there. */
+/*
+ * Returns the index of the key in the store, or TEXTS_MAX if it is not there.
+ */
 static unsigned
 place_of(int64_t key)
 {

@@ -23,7 +23,7 @@
 #define DOMAIN      "gaussha"
 #define SAMPLE      "\xe4\xb8\xad" /* a Chinese character */
 
-/* NULL unless texts are translated. */
+/* The locale in which gettext() is called; NULL unless texts are translated. */
 static locale_t messages;
 static iconv_t converter;
 static bool is_utf8 = true;
@@ -46,8 +46,10 @@ locale_of(const char *category)
 	return "C";
 }
 
-/* Returns true if the locale has this language.  locale is a name such as
- * "zh_CN.GBK", or the rest of a list such as "zh:en". */
+/*
+ * Returns true if the locale has this language. "locale" is a name such as
+ * "zh_CN.GBK", or the rest of a list such as "zh:en".
+ */
 static bool
 has_language(const char *locale, const char *language)
 {
@@ -106,7 +108,10 @@ find_charset(char charset[CHARSET_MAX])
 		snprintf(charset, CHARSET_MAX, "UTF-8");
 }
 
-/* Returns false if the user's character set lacks a character. */
+/*
+ * Converts a UTF-8 text to the user's character set. Returns false if that set
+ * lacks one of its characters.
+ */
 static bool
 convert(const char *utf8, char ret_text[CATALOG_TEXT_MAX])
 {

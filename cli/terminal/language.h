@@ -23,13 +23,13 @@ void language_init(void);
 bool language_is_chinese(FILE *out);
 
 /*
- * Returns the text to print on out, in the user's character set: the
- * translation, or else english. The results of the last LANGUAGE_RESULTS calls
- * stay valid.
+ * Returns the text to print on the stream "out", in the user's character set:
+ * the translation if there is one, otherwise the argument "english". The
+ * results of the last LANGUAGE_RESULTS calls stay valid.
  */
 const char *language_translate(FILE *out, const char *english);
 
-/* Makes chinese, which is UTF-8, the translation of english. */
+/* Stores the UTF-8 text "chinese" as the translation of the text "english". */
 void language_learn(const char *english, const char *chinese);
 
 /* Prints the translation of the formatted text. */

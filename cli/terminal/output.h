@@ -21,8 +21,9 @@ enum color {
 };
 
 /*
- * when: "always", "never" or "auto". "auto" means a terminal, unless the
- * environment has NO_COLOR or TERM=dumb. no_color and term may be NULL.
+ * Returns true if the output is to have colours. "when" is "always", "never" or
+ * "auto". "auto" means colours on a terminal, unless the environment has
+ * NO_COLOR or TERM=dumb. no_color and term may be NULL.
  */
 bool output_wants_color(
     const char *when, bool is_terminal, const char *no_color, const char *term);
@@ -36,7 +37,7 @@ void output_end_color(FILE *out, enum color color, bool is_changed);
 void output_text(
     FILE *out, const char *text, enum color color, bool is_changed);
 
-/* Print one line. */
+/* These functions print one line. */
 void output_line(FILE *out, const char *sentence);
 void output_line_format(FILE *out, const char *format, ...)
     __attribute__((format(printf, 2, 3)));

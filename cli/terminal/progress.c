@@ -38,7 +38,7 @@ struct progress_wait {
 	struct moment begun, next_log;
 };
 
-/* Set by progress_init(). */
+/* The process id of the gaussha command, set by progress_init(). */
 static pid_t command;
 static bool is_live, is_watched;
 
@@ -47,7 +47,8 @@ static atomic_bool is_aborted, is_drawn;
 /* The lock protects these variables and the terminal's last line. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct progress_wait waits[WAITS_MAX];
-static unsigned nwaits;   /* may exceed WAITS_MAX */
+/* The depth of nested waits, which may exceed WAITS_MAX. */
+static unsigned nwaits;
 static int unfinished_fd; /* fd whose last line is unfinished, or 0 */
 static char drawn[TEXT_MAX];
 

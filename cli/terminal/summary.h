@@ -44,7 +44,7 @@ bool summary_confirm(
 
 /*
  * Prints the question to stderr, and reads a line from stdin, which need not be
- * a terminal. Returns true if that line equals word.
+ * a terminal. Returns true if that line equals the argument "word".
  */
 bool summary_prompt(const char *question, const char *word);
 

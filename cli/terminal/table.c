@@ -44,8 +44,10 @@ table_color(struct table *table, size_t column, enum color color)
 		table->cells[table->nrows - 1][column].color = color;
 }
 
-/* Returns the previous text of a cell. first: the text of the first cell in its
- * row.  Returns "" if the row did not exist. */
+/*
+ * Returns the previous text of a cell. The row is identified by "first", the
+ * text of its first cell. Returns "" if the row did not exist.
+ */
 static const char *
 text_before(const struct table *before, const char *first, size_t column)
 {
@@ -75,7 +77,7 @@ width_of(const char *text, FILE *out)
 	return (size_t)language_width(out, text);
 }
 
-/* Returns 0 for an empty column. */
+/* Returns the width of a column, or 0 if it is empty. */
 static size_t
 column_width(const struct table *table, size_t column, FILE *out)
 {

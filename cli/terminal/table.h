@@ -31,7 +31,10 @@ struct table {
 	struct table_cell cells[TABLE_ROWS_MAX][TABLE_COLUMNS_MAX];
 };
 
-/* heads is not copied. n is at most TABLE_COLUMNS_MAX. */
+/*
+ * Starts an empty table with n columns, at most TABLE_COLUMNS_MAX. The array
+ * "heads" is not copied, and must stay valid.
+ */
 void table_begin(struct table *table, const char *const heads[], size_t n);
 
 /* Adds an empty row.  Once the table is full, overwrites the last one. */

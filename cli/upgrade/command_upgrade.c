@@ -38,8 +38,8 @@ struct upgrade_job {
 };
 
 /*
- * For ACT_SET_MODE and ACT_RESTART a step's target is a node's index. For the
- * other acts it is the phase of the upgrade that they lead to.
+ * For ACT_SET_MODE and ACT_RESTART, step.target is a node's index. For the
+ * other actions it is the phase of the upgrade that they lead to.
  */
 enum upgrade_act {
 	ACT_SET_MODE,
@@ -47,7 +47,7 @@ enum upgrade_act {
 	/*
 	 * Tests the undo without changing anything. Without this test, an undo
 	 * that failed in the second database would leave the first one with the
-	 * old catalog.
+	 * old system catalog.
 	 */
 	ACT_TRY_ROLLBACK,
 	ACT_RUN_SCRIPTS,
@@ -415,8 +415,10 @@ describe(void *context, const struct driver_attempt *attempt,
 	next = find_next_state(job, step);
 	summarize(&job->cluster, next, &question->summary);
 	strcpy(question->text, "Continue? Type yes:");
-	/* The driver need not observe again after the answer, because
-	 * enter_state() does. */
+	/*
+	 * The driver need not observe again after the user's confirmation,
+	 * because enter_state() does that itself.
+	 */
 	question->keeps_facts = true;
 	return verify_step(job, next, why);
 }
@@ -453,8 +455,11 @@ advance(struct upgrade_job *job, struct upgrade_state next, struct why *why)
 		return finish_upgrade(&job->cluster, next, why);
 	if (!enter_state(&job->cluster, next, why))
 		return false;
-	/* An undo of a catalog repair (--from) only abandons it.  The remaining
-	 * steps are those of a commit. */
+	/*
+	 * An undo does not reverse a repair of the system catalog (--from), but
+	 * only abandons it. The remaining steps are those of gaussha upgrade
+	 * --commit.
+	 */
 	if (job->request.goal == GOAL_UNDO && next.phase == UPGRADE_COMMITTED) {
 		language_print(stdout,
 		    "THE REPAIR IS ABANDONED. Some databases may keep the old catalog, even if gaussha check finds nothing.\n"

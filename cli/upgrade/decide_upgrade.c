@@ -34,8 +34,11 @@ static const struct dated_release {
 	{ 93042, 202503 },         /* 7.0.0-RC1 */
 };
 
-/* Returns the newest known release whose number is not above this one, or
- * zeros.  An unknown number is a later patch or a successor of that release. */
+/*
+ * Returns the newest known release whose number is not above this one, or
+ * zeros. A number that is not in the table is taken to be a later patch or a
+ * successor of the returned release.
+ */
 static struct dated_release
 find_release(unsigned number)
 {
@@ -246,9 +249,9 @@ is_ready(const struct upgrade_facts *facts,
 }
 
 /*
- * Returns true if every node has unpacked an archive. With needs_later, an
- * archive of the running release does not count, because that is useful only
- * for --from.
+ * Returns true if every node has unpacked an archive. If needs_later is set, an
+ * archive of the running release does not count, because such an archive is
+ * useful only for --from.
  */
 static bool
 have_archives(const struct upgrade_facts *facts, unsigned number,

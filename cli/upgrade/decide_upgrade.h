@@ -27,13 +27,15 @@ struct upgrade_report {
 	unsigned working;
 	char mode[8]; /* the server's setting upgrade_mode */
 	char release[RELEASE_NAME_MAX], staged_release[RELEASE_NAME_MAX];
-	/* An earlier run of the server has used the new data formats. */
+	/*
+	 * An earlier run of the server has used the new release's data formats.
+	 */
 	bool had_new_formats;
 };
 
 struct upgrade_node {
 	const char *name;
-	struct why silence; /* why it has sent no report, or "" */
+	struct why silence; /* why the node has sent no report, or "" */
 	bool is_streaming;  /* its server receives WAL */
 	struct upgrade_report report;
 };
@@ -53,9 +55,13 @@ struct upgrade_facts {
 
 struct upgrade_request {
 	enum upgrade_goal goal;
-	unsigned catalog; /* the release named by --from, or 0 */
-	bool has_waited;  /* the wait of --timeout has passed */
-	bool has_acted;   /* this command has acted, so busy_node is ignored */
+	/* The release of the system catalog, as named by --from, or 0. */
+	unsigned catalog;
+	bool has_waited; /* the wait of --timeout has passed */
+	/*
+	 * This command has already changed something, so busy_node is ignored.
+	 */
+	bool has_acted;
 };
 
 enum upgrade_action {
@@ -78,7 +84,10 @@ struct upgrade_step {
 	struct upgrade_state next;
 };
 
-/* Sets *why for ACTION_REFUSE, ACTION_WAIT and ACTION_DONE. */
+/*
+ * Chooses the next step of the upgrade. Sets *why for ACTION_REFUSE,
+ * ACTION_WAIT and ACTION_DONE.
+ */
 struct upgrade_step decide_upgrade(const struct upgrade_facts *facts,
     const struct upgrade_request *request, struct why *why);
 

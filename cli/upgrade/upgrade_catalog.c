@@ -100,8 +100,11 @@ creates_view_of_attributes(struct script script)
 	       contains(script, "pg_attribute");
 }
 
-/* Selects the scripts that create catalog tables.  A repair runs these first,
- * because the new programs need the tables to run any other script. */
+/*
+ * Selects the scripts that create catalog tables. A repair of an outdated
+ * catalog (--from) runs these first, because the new programs need the tables
+ * to run any other script.
+ */
 static bool
 adds_table(struct script script)
 {
@@ -121,7 +124,8 @@ adds_no_table(struct script script)
  */
 static const struct pass {
 	enum script_kind kind;
-	bool (*selects)(struct script script); /* NULL: all */
+	/* Chooses the scripts; NULL: all. */
+	bool (*selects)(struct script script);
 } passes[UPGRADE_INVALID + 1][PASSES_MAX + 1] = {
 	[UPGRADE_PREPARING] = { { ROLLBACK, NULL }, { UPGRADE, NULL } },
 	[UPGRADE_COMPLETING] = { { ROLLBACK_POST, NULL },
@@ -218,8 +222,8 @@ static const char guard_user_objects[] =
 
 struct catalog_database {
 	/*
-	 * The position in the order of the databases; 0 before the first and
-	 * after the last.
+	 * The current database's position in the order of processing; 0 before
+	 * the first database and after the last.
 	 */
 	unsigned long rank;
 	char name[DATABASE_NAME_MAX];
@@ -301,8 +305,8 @@ explain_failure(const struct catalog_database *database, struct why *why)
 /*
  * Writes a connection string for the database, because gsql would mistake a
  * plain name that contains "=" for a connection string. The scripts choose
- * their statements by the session's backend_version, so a repair sets that to
- * the release number of the old catalog.
+ * their statements by the session's backend_version, so a repair of an outdated
+ * catalog (--from) sets that to the release number of the old catalog.
  */
 static void
 format_conninfo(const struct catalog_database *database,
@@ -336,8 +340,8 @@ begin_input(struct why *why)
 }
 
 /*
- * Runs gsql on the commands in input, and closes input. The result is in
- * gsql.output.
+ * Runs gsql on the commands in the file "input", and closes that file. The
+ * result is in gsql.output.
  */
 static bool
 run_gsql(const struct instance *instance,

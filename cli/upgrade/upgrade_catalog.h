@@ -14,8 +14,10 @@
 struct instance;
 struct why;
 
-/* Prints gsql's commands that run the phase's scripts, in order, from
- * GAUSSHOME. is_main: for the database postgres, which has scripts of its own.
+/*
+ * Prints gsql's commands that run the phase's scripts, in order, from
+ * GAUSSHOME. is_main is true for the database "postgres", which has scripts of
+ * its own.
  */
 void upgrade_scripts_include(const struct instance *instance,
     struct upgrade_state state, bool is_main, FILE *out);

@@ -104,8 +104,10 @@ find_missing(const struct instance *instance, struct why *missing)
 	free(sql);
 }
 
-/* With a working version below this number, a server treats every B-tree as one
- * of the old format. */
+/*
+ * While a server writes the data formats of a release below this number (its
+ * "working version"), it treats every B-tree as one of the old format.
+ */
 #define NEW_BTREES 92902
 
 void

@@ -96,9 +96,10 @@ static const char drop_programs[] =
     "cd " PARTIAL "; rm -rf new parts; mkdir new parts";
 
 /*
- * A script that replaces the store with PARTIAL, unless the store still has old
- * programs. It can have them only if the parameter "upgrade" was removed by
- * hand.
+ * A script that replaces the store (the directory with the other release's
+ * programs) with the directory PARTIAL, unless the store still has the old
+ * release's programs. That is possible only if the resource parameter "upgrade"
+ * was removed by hand.
  */
 static const char publish_store[] =
     "[ ! -e " UPGRADE_STORE "/old/bin ] || " REFUSE(HAS_OLD_PROGRAMS)
@@ -142,8 +143,11 @@ static const char copy_site_files[] =
     "cp -afT \"$file\" $to.part; mv -fT $to.part \"$to/$file\"\n"
     "done; done; [ $1 = old ] || touch $list; sync -f .";
 
-/* Removes the store, but keeps the old programs, because backups from before
- * the upgrade need them.  $1 is the old release's number. */
+/*
+ * Removes the store (the directory with the other release's programs), but
+ * keeps the old programs, because backups from before the upgrade need them. $1
+ * is the old release's number.
+ */
 static const char retire_store[] =
     "if [ -e " UPGRADE_STORE " ]; then\n" REMOVE_PARTIAL
     "sync -f .; mv -T " UPGRADE_STORE " " PARTIAL "; fi\n"
@@ -305,8 +309,10 @@ fill_store(const struct instance *instance, const struct archive *archive,
 	return new_programs_start(instance, why);
 }
 
-/* Checks and unpacks the file of --archive, and updates the report. A refused
- * archive leaves the store unchanged. */
+/*
+ * Checks and unpacks the file of --archive, and updates the report. A refused
+ * archive leaves any previously unpacked release unchanged.
+ */
 static bool
 upgrade_programs_stage(const struct instance *instance,
     const struct arguments *arguments, struct upgrade_state state,
@@ -327,8 +333,8 @@ upgrade_programs_stage(const struct instance *instance,
 	/*
 	 * If the upgrade has already begun, this node has missed the step that
 	 * copies the site's own files into the new programs. Copy them now,
-	 * because the new programs may be used as soon as the store has its
-	 * final name.
+	 * because the new programs may be used as soon as their directory has
+	 * its final name.
 	 */
 	ok = archive.has_scripts &&
 	     fill_store(instance, &archive, state, report, why) &&
@@ -390,9 +396,11 @@ upgrade_programs_prepare(
 	       accept_settings(instance, to_new, why);
 }
 
-/* Makes the exchange of the programs durable.  After a commit, also calls
- * upgrade_remove_old_number(), and removes the store except for the old
- * programs. */
+/*
+ * Makes the exchange of the programs durable. After a commit, also calls
+ * upgrade_remove_old_number(), and removes the directory of the other release,
+ * but keeps the old programs.
+ */
 static bool
 upgrade_programs_finish(const struct instance *instance,
     struct upgrade_state state, struct why *why)

@@ -13,7 +13,11 @@ struct instance;
 struct upgrade_report;
 struct why;
 
-#define UPGRADE_TASK_VERIFY  "verify" /* could the node enter this state? */
+/*
+ * The task that tests whether the node could enter the next state of the
+ * upgrade.
+ */
+#define UPGRADE_TASK_VERIFY  "verify"
 #define UPGRADE_TASK_MODE    "mode"
 #define UPGRADE_TASK_SCRIPTS "scripts"
 #define UPGRADE_TASK_FINISH  "finish"
@@ -29,13 +33,16 @@ bool upgrade_node_stage(const struct arguments *arguments, struct why *why);
 struct upgrade_order {
 	const char *database;
 	/*
-	 * These two are used only for a task, not for a report. state has the
-	 * format of gauss/upgrade.h.
+	 * These two members are used only for a task, not for a report. "state"
+	 * is the upgrade's state, in the format of gauss/upgrade.h.
 	 */
 	const char *task, *state;
 };
 
-/* Has the members of struct upgrade_report, and two more. */
+/*
+ * A node's reply to a request for its report. It has the members of struct
+ * upgrade_report, and two more.
+ */
 struct upgrade_reply {
 	bool has_run; /* the database has run on that node */
 	bool busy;    /* a command there has the cluster's lock */
