@@ -40,7 +40,10 @@ struct corosync_line {
 struct corosync_reader {
 	const char *at;
 	char path[PATH_SIZE]; /* for example "quorum.device." */
-	/* Lengths of path in the enclosing sections. */
+	/*
+	 * For each open section, the length that `path` had before it was
+	 * opened.
+	 */
 	size_t depths[DEPTH_MAX];
 	unsigned depth;
 	bool is_valid;
@@ -592,9 +595,10 @@ corosync_conf_remove_nodes(const char *text, const char *const names[],
 }
 
 /*
- * Returns true for a line that the new timers replace. That includes
- * token_retransmit and hold: Corosync derives them from the token unless they
- * are set, and values meant for another token could break the ring.
+ * Returns true for a line of corosync.conf that the new timers replace. That
+ * includes "token_retransmit" and "hold": Corosync derives them from "token"
+ * unless they are set, and values meant for another token timeout could break
+ * the ring.
  */
 static bool
 is_timer(const struct corosync_reader *reader, const struct corosync_line *line,

@@ -26,8 +26,10 @@ uint32_t corosync_map_number(cmap_handle_t map, uint32_t fallback,
 bool corosync_map_text(cmap_handle_t map, char *ret_text, size_t size,
     const char *key, ...) __attribute__((format(printf, 4, 5)));
 
-/* Gets the token and consensus that are in effect, both from before or both
- * from after a reload. */
+/*
+ * Gets corosync's timeouts "token" and "consensus" that are in effect. If a
+ * reload changes them meanwhile, both are old values or both are new ones.
+ */
 void corosync_map_timers(
     cmap_handle_t map, uint32_t *ret_token_ms, uint32_t *ret_consensus_ms);
 

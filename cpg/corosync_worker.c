@@ -122,8 +122,8 @@ read_tally(bool with_list)
 }
 
 /*
- * Sends the quorum service's verdict to the keeper. The list of configured
- * nodes is sent first, because it may have changed.
+ * Sends the keeper the quorum state that corosync has reported. The list of
+ * configured nodes is sent first, because it may have changed.
  */
 static void
 on_verdict(void *context, const struct verdict *verdict)
@@ -188,8 +188,10 @@ send_waiting(void)
 	}
 }
 
-/* Sets the votes that votequorum expects. The next tally shows whether it has
- * accepted them. */
+/*
+ * Sets the number of votes that votequorum expects. The vote counts that are
+ * read next show whether it has accepted the number.
+ */
 static void
 set_expected_votes(const unsigned char *bytes, size_t nbytes)
 {
@@ -304,8 +306,10 @@ corosync_worker_send(
 	return send_order(worker, ORDER_SEND, bytes, nbytes);
 }
 
-/* Requests a new tally. If the request is lost, the next regular one comes
- * soon. */
+/*
+ * Requests the present vote counts. If the request is lost, the worker's next
+ * regular report has them soon.
+ */
 void
 corosync_worker_ask(struct corosync_worker *worker)
 {

@@ -27,20 +27,30 @@
 #define COROSYNC_WORKER_BEAT_MS 500
 
 enum corosync_worker_kind {
-	/* Corosync does not run: why has the reason, and the worker ends. */
+	/*
+	 * Corosync does not run. The member `why` has the reason, and the
+	 * worker ends.
+	 */
 	COROSYNC_WORKER_ABSENT = 1,
 	/* The worker has joined the group; `node` is this node's id. */
 	COROSYNC_WORKER_JOINED,
-	COROSYNC_WORKER_MEMBERS, /* members has the group's new members */
-	COROSYNC_WORKER_RING,    /* ring has the new ring */
+	/* The group has changed; `members` lists its members. */
+	COROSYNC_WORKER_MEMBERS,
+	/* Corosync has formed a new ring, which is in `ring`. */
+	COROSYNC_WORKER_RING,
 	/* The payload is a message from `node`. */
 	COROSYNC_WORKER_MESSAGE,
 	/* All events that Corosync delivered together have been passed on. */
 	COROSYNC_WORKER_SETTLED,
 	/* The payload is a struct corosync_worker_nodes. */
 	COROSYNC_WORKER_NODES,
-	COROSYNC_WORKER_VERDICT, /* verdict and tally are new */
-	COROSYNC_WORKER_TALLY,   /* a new tally */
+	/*
+	 * Corosync has reported its quorum state, which is in `verdict`. The
+	 * vote counts in `tally` are new too.
+	 */
+	COROSYNC_WORKER_VERDICT,
+	/* The vote counts in `tally` were read again. */
+	COROSYNC_WORKER_TALLY,
 };
 
 struct corosync_worker_event {
@@ -78,7 +88,10 @@ void corosync_worker_stop(struct corosync_worker *worker);
 enum group_sent corosync_worker_send(
     struct corosync_worker *worker, const void *bytes, size_t nbytes);
 
-/* Asks the worker to read the votes now, and to send them as a new tally. */
+/*
+ * Asks the worker to read corosync's vote counts now, and to send them as a
+ * COROSYNC_WORKER_TALLY event.
+ */
 void corosync_worker_ask(struct corosync_worker *worker);
 
 /* Sets votequorum's expected_votes. Votequorum may refuse the value. */

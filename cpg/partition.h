@@ -38,8 +38,8 @@ struct partition_verdict {
 	bool has_device;       /* a quorum device with votes is configured */
 	/*
 	 * The quorum device is GaussHA's own. It never votes for a half of the
-	 * nodes that may have missed a later view, so the other half may
-	 * continue without waiting for those nodes.
+	 * nodes that may have missed a later decision of the keepers, so the
+	 * other half may continue without waiting for those nodes.
 	 */
 	bool is_gateway;
 	/* Votes that corosync expects, and votes that are present. */

@@ -110,9 +110,10 @@ roster_list(struct roster *roster, uint32_t node, bool is_added)
 }
 
 /*
- * Returns true if a full list of retired installations should drop a rather
- * than b. Removed servers are kept longest: a node that cannot store its roster
- * has a new installation at each start, and those must not displace them.
+ * Returns true if a full list of removed or replaced servers should drop entry
+ * a rather than b. Removed servers are kept longest: a node that cannot store
+ * its roster looks like a replaced server at each start, and those entries must
+ * not displace them.
  */
 static bool
 matters_less(const struct roster_retired *a, const struct roster_retired *b)
@@ -194,8 +195,9 @@ seat_member(struct roster *roster, struct roster_seat *seat,
 }
 
 /*
- * Copies an absent node's installation from the roster of a view member that
- * knows it. Returns true if *seat has changed.
+ * Copies the number that identifies an absent node's records (its installation)
+ * from the roster of another keeper that knows it. Returns true if *seat has
+ * changed.
  */
 static bool
 seat_absent(const struct roster *roster, struct roster_seat *seat,

@@ -33,32 +33,43 @@ struct roster_seat {
 	 */
 	uint32_t installation;
 	/*
-	 * The node was added to the running cluster, and has been in no view
-	 * yet.
+	 * The node was added to the running cluster, and its keeper has not yet
+	 * been in a view (an agreed membership of the keepers).
 	 */
 	bool is_awaited;
 };
 
 struct roster_retired {
-	uint32_t node, installation; /* as they were in the roster_seat */
-	/* When the installation was retired, by the wall clock. */
+	/*
+	 * The node id, and the random number that identified the node's
+	 * records, as they were in its roster_seat.
+	 */
+	uint32_t node, installation;
+	/* When the node was removed or replaced, by the wall clock. */
 	int64_t when_s;
 	/*
-	 * True if the node was removed from the cluster; false if another
-	 * installation took over its node id.
+	 * True if the node was removed from the cluster; false if a server with
+	 * other records took over its node id.
 	 */
 	bool was_removed;
 };
 
 struct roster {
 	/*
-	 * A random number that identifies the cluster. It is 0 until all nodes,
-	 * each with a roster, have been in one view.
+	 * A random number that identifies the cluster. It is 0 until the
+	 * keepers of all nodes, each with a roster, have been in one view (an
+	 * agreed membership).
 	 */
 	uint32_t cluster;
-	/* Identify the node that stores this roster. */
+	/*
+	 * The id of the node that stores this roster, and the random number
+	 * that identifies that node's records.
+	 */
 	uint32_t node, installation;
-	/* The node already had records when this roster was created. */
+	/*
+	 * The keeper had already stored records about its databases when this
+	 * roster was created.
+	 */
 	bool is_inherited;
 	unsigned nseats, nretired;
 	struct roster_seat seats[PARTITION_NODES_MAX];
@@ -72,8 +83,9 @@ bool roster_get(struct wire_in *in, struct roster *ret_roster);
 struct roster_seat roster_seat_of(const struct roster *roster, uint32_t node);
 
 /*
- * Returns the entry of a retired installation, or NULL. An unknown installation
- * (0) is looked up by its node id.
+ * Returns the entry of a server that was removed or replaced, or NULL.
+ * `installation` is the random number that identifies the server's records; if
+ * it is unknown (0), the node id is looked up instead.
  */
 const struct roster_retired *roster_find_retired(
     const struct roster *roster, uint32_t node, uint32_t installation);
@@ -86,7 +98,10 @@ const struct roster_retired *roster_find_retired(
  */
 bool roster_list(struct roster *roster, uint32_t node, bool is_added);
 
-/* The input of roster_update(): an active view of the keepers. */
+/*
+ * The input of roster_update(): the keepers that now decide together (an active
+ * view), and the configured nodes.
+ */
 struct roster_view {
 	unsigned nlisted, nmembers;
 	uint32_t listed[PARTITION_NODES_MAX]; /* the nodes of corosync.conf */
@@ -99,23 +114,25 @@ struct roster_view {
 };
 
 /*
- * Merges the members' rosters into this one, records each member's installation
- * in its seat, and retires the installations of nodes that were removed or
- * replaced.
+ * Merges the rosters of the view's members into this one. Records for each
+ * member the random number that identifies its records (its installation), and
+ * marks the numbers of removed or replaced nodes as retired.
  */
 bool roster_update(struct roster *roster, const struct roster_view *view);
 
 /*
- * Returns true if the roster and its records were made by a node with another
- * id, so that this server is a clone. Without this check, a view would rely on
- * records that belong to that other node.
+ * Returns true if the roster, and with it the keeper's records, were made by a
+ * node with another id, so that this server is a clone. Without this check, the
+ * keepers would rely on records that belong to that other node.
  */
 bool decide_roster_is_copy(const struct roster *roster, uint32_t self);
 
-/* The first message of a keeper in each group. */
+/*
+ * The first message that a keeper sends after each change of the process group.
+ */
 struct introduction {
 	struct roster roster;
-	/* The keeper has just been in an active view with a primary. */
+	/* The sender has recently worked in a cluster that had a primary. */
 	bool is_served;
 };
 
@@ -133,13 +150,13 @@ enum roster_meeting {
 };
 
 /*
- * May two keepers use each other's records? If not, the side that has a primary
- * keeps its records; failing that, the side that has added the other to its
- * cluster; failing that, the side that has retired the other. Both keepers
- * reach the same result.
+ * Decides whether two keepers may use each other's stored records. If not, the
+ * side that has a primary keeps its records; failing that, the side that has
+ * added the other to its cluster; failing that, the side that has removed or
+ * replaced the other. Both keepers reach the same result.
  *
- * Without this check, a foreign record with a higher view would replace the
- * cluster's.
+ * Without this check, a foreign record that seems newer would replace the
+ * cluster's own.
  */
 enum roster_meeting decide_roster_meeting(
     const struct introduction *own, const struct introduction *other);

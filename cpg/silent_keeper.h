@@ -36,8 +36,10 @@ void silent_keeper_regroup(struct silent_keeper *silent_keeper,
 void silent_keeper_on_message(
     struct silent_keeper *silent_keeper, uint32_t node, struct moment now);
 
-/* Returns false if this keeper has not received its own messages lately. Its
- * group may then have ended on the other nodes. */
+/*
+ * Returns false if corosync has not delivered this keeper's own messages back
+ * to it lately. The other nodes may then have continued without this keeper.
+ */
 bool silent_keeper_hears_itself(const struct silent_keeper *silent_keeper,
     uint32_t self, struct moment now);
 
@@ -53,7 +55,7 @@ enum silent_keeper_notice {
 	SILENT_KEEPER_NONE, /* the packet has another purpose */
 	/* The group must continue without the silent keeper on *ret_node. */
 	SILENT_KEEPER_MUTE,
-	SILENT_KEEPER_HERE, /* the sender responds again */
+	SILENT_KEEPER_HERE, /* a keeper that was silent responds again */
 	SILENT_KEEPER_NONSENSE,
 };
 

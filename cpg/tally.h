@@ -77,8 +77,9 @@ const char *tally_option_text(enum tally_option option);
 bool tally_same_voters(const struct tally *a, const struct tally *b);
 
 /*
- * Combines the quorum service's verdict with the tally's votes. The quorum
- * device's votes are included only if counts_device is true.
+ * Combines the quorum state that corosync has reported with the vote counts in
+ * `tally`. The quorum device's votes are included only if counts_device is
+ * true.
  */
 void tally_judge(const struct tally *tally, const struct verdict *reported,
     bool counts_device, struct partition_verdict *ret_verdict);

@@ -22,11 +22,11 @@ struct why;
 struct votes *votes_open(uint32_t nodeid, struct why *why);
 
 /*
- * Reads the tally, which takes some tens of microseconds if corosync responds.
- * with_list forces a new read of the node list, and must be set after each
- * verdict of the quorum service. The list is also read when it has changed,
- * because a reload that removes absent nodes causes no verdict. Returns false
- * if corosync has ended.
+ * Reads the vote counts, which takes some tens of microseconds if corosync
+ * responds. with_list forces a new read of the node list, and must be set after
+ * each notification of the quorum service. The list is also read when it has
+ * changed, because a reload that removes absent nodes causes no notification.
+ * Returns false if corosync has ended.
  */
 bool votes_read(struct votes *votes, bool with_list, struct tally *ret_tally,
     struct why *why);

@@ -4,8 +4,11 @@
 #include <stddef.h>
 #include <string.h>
 
-/* A member of the group reports its own addresses. Any other node may have the
- * address as long as it may have a lease. */
+/*
+ * Decides whether another node may still have the address. If its keeper is in
+ * the process group, it reports its own addresses. Any other node may have the
+ * address as long as it may have a lease.
+ */
 static enum address_verdict
 of_other(const struct address_other *other)
 {
@@ -27,8 +30,9 @@ decide_address(
 	if (!facts->has_lease)
 		return ADDRESS_NO_LEASE;
 	/*
-	 * A removal in progress would also remove an address that is added now,
-	 * or drop it from the list.
+	 * This node is removing its addresses. That would also remove an
+	 * address that is added now, or drop it from the keeper's list of
+	 * addresses.
 	 */
 	if (facts->is_dropping)
 		return ADDRESS_DROPPING;

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fencing/decide_fence.h"
 
-/* Checks only whether this node may fence others at all. FENCE_NO_LEASE means
- * that it may. */
+/*
+ * Checks only whether this node may fence others at all. If it may, the result
+ * is FENCE_NO_LEASE, although the target's lease is not checked.
+ */
 enum fence_verdict
 decide_fence_gate(const struct fence_facts *facts)
 {

@@ -46,7 +46,11 @@ struct fence_facts {
 	bool is_self;
 	/* Votequorum reports that this node's present ring has no majority. */
 	bool is_minority;
-	bool is_active; /* the views of all databases are active */
+	/*
+	 * For every database, the keepers have agreed on a membership and may
+	 * decide (their view is active).
+	 */
+	bool is_active;
 	/*
 	 * Every keeper in the group has reported which leases it has renewed.
 	 */
@@ -80,8 +84,12 @@ enum fence_verdict {
 	FENCE_AWAITS_END,
 	FENCE_AWAITS_CONTROLLER,
 	FENCE_AWAITS_LEASE,
-	FENCE_IS_WELL,  /* refused: the target is healthy */
-	FENCE_HARMLESS, /* this and the next verdict prove the fencing */
+	FENCE_IS_WELL, /* refused: the target is healthy */
+	/*
+	 * This verdict and the next one prove that the target can do no more
+	 * harm.
+	 */
+	FENCE_HARMLESS,
 	FENCE_NO_LEASE,
 };
 

@@ -333,11 +333,23 @@ decide_watchdog_trust_append(struct why *list, const char *reason)
 
 /* Classes of watchdog devices, the most preferred first. */
 enum watchdog_rank {
-	RANK_DEFAULT,  /* the device that the administrator expects */
+	/*
+	 * The device at the default path, which the administrator expects to be
+	 * used.
+	 */
+	RANK_DEFAULT,
 	RANK_HARDWARE, /* unlike softdog, it resets a hung kernel */
 	RANK_SOFTDOG,
-	RANK_NOWAYOUT, /* once opened, it cannot be exchanged for another */
-	RANK_EARLY,    /* it may reset the node during a tolerated stall */
+	/*
+	 * A device that cannot be stopped, so that once it is opened, it cannot
+	 * be exchanged for another.
+	 */
+	RANK_NOWAYOUT,
+	/*
+	 * A device that may reset the node during a stall which the cluster is
+	 * configured to tolerate.
+	 */
+	RANK_EARLY,
 	/* It resets the node within the lease, but later than preferred. */
 	RANK_LATE,
 	RANKS,

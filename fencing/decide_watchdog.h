@@ -45,8 +45,8 @@ struct watchdog_facts {
 	/* Time from a feed of the device until it resets the node. */
 	int64_t timeout_ms;
 	/*
-	 * decide_watchdog_trust() rejects the device, however long the lease
-	 * is.
+	 * The device would not reset the node reliably, however long the lease
+	 * is (decide_watchdog_trust()).
 	 */
 	bool is_distrusted;
 	/* An attempt to stop the device has failed. */
@@ -76,9 +76,9 @@ bool decide_watchdog_may_serve(const struct watchdog_facts *facts);
 
 /*
  * Returns the longest watchdog timeout that is acceptable now, normally
- * facts->limit_ms. After the tolerance was lowered, the device's old timeout
- * stays acceptable until the lease is long enough for a feed, because setting a
- * timeout also feeds the device.
+ * facts->limit_ms. After the cluster's stall tolerance (tolerance.h) was
+ * lowered, the device's old timeout stays acceptable until the lease is long
+ * enough for a feed, because setting a timeout also feeds the device.
  */
 int64_t decide_watchdog_limit_ms(const struct watchdog_facts *facts);
 
@@ -116,7 +116,8 @@ struct watchdog_traits {
 	bool lacks_magic_close;
 	/* The driver reports WDIOF_ALARMONLY. */
 	bool is_alarm_only;
-	bool is_disarmed;   /* an option of its module prevents the reset */
+	/* An option of the driver's kernel module prevents the reset. */
+	bool is_disarmed;
 	bool is_nowayout;   /* it cannot be stopped */
 	unsigned least_s;   /* the shortest timeout that it accepts */
 	unsigned timeout_s; /* its timeout, once the keeper has set it */
@@ -124,10 +125,13 @@ struct watchdog_traits {
 	bool is_keepers;    /* the keeper has it open */
 };
 
-/* The devices that match a value of the parameter watchdog_device. */
+/*
+ * The watchdog devices that match a value of the parameter "watchdog_device".
+ */
 struct watchdog_survey {
 	/*
-	 * The cluster's tolerance, which the caller fills in; 0: there is none.
+	 * For how many seconds a node may stall without a reset (tolerance.h);
+	 * 0: no tolerance is configured. The caller fills it in.
 	 */
 	unsigned tolerance_s;
 	char wanted[WATCHDOG_PATH_MAX]; /* the parameter's value */
@@ -142,7 +146,7 @@ enum watchdog_trust {
 	TRUST_ALARM_ONLY,
 	TRUST_DISARMED,
 	TRUST_STOPS_AT_CLOSE,
-	TRUST_HELD, /* by another program */
+	TRUST_HELD, /* another program has the device open */
 	TRUST_TOO_QUICK,
 	TRUST_TOO_SLOW,
 };

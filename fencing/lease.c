@@ -6,8 +6,10 @@
 #include "fencing/lease_pair.h"
 #include "fencing/lease_time.h"
 
-/* If the last renewal is older than this, more than two beats were not
- * acknowledged. */
+/*
+ * If the lease's last renewal is older than this, more than two requests were
+ * not acknowledged.
+ */
 #define LEASE_LATE_MS (LEASE_BEAT_MS * 5 / 2)
 
 void
@@ -21,8 +23,8 @@ lease_return(struct lease *lease)
 }
 
 /*
- * Handles the entry that a beat has about its own sender. Returns true if the
- * entry says that the sender has given up its lease.
+ * Handles the entry that a lease message has about its own sender. Returns true
+ * if the entry says that the sender has given up its lease.
  */
 static bool
 handle_return(
@@ -141,8 +143,10 @@ echoed_by(const struct lease *lease, uint32_t node)
 	return 0;
 }
 
-/* Counts the votes of all nodes that have acknowledged this beat, including
- * this node. */
+/*
+ * Counts the votes of all nodes that have acknowledged the lease request with
+ * this number, including this node.
+ */
 static unsigned
 votes_for(const struct lease *lease, uint64_t number)
 {
@@ -154,7 +158,10 @@ votes_for(const struct lease *lease, uint64_t number)
 	return votes;
 }
 
-/* Returns the number of the newest beat that can no longer renew the lease. */
+/*
+ * Returns the number of the newest lease request that is too old to renew the
+ * lease.
+ */
 static uint64_t
 lease_oldest(const struct lease *lease)
 {
@@ -165,9 +172,9 @@ lease_oldest(const struct lease *lease)
 }
 
 /*
- * Renews the lease from a beat that a majority has acknowledged. The lease may
- * become shorter: after the tolerance was lowered, a node that reboots waits
- * only for the new, shorter lease.
+ * Renews the lease from a request that a majority has acknowledged. The lease
+ * may become shorter: after the cluster's stall tolerance (tolerance.h) was
+ * lowered, a node that reboots waits only for the new, shorter lease.
  */
 static void
 lease_grant(struct lease *lease, uint64_t number)
@@ -180,12 +187,12 @@ lease_grant(struct lease *lease, uint64_t number)
 }
 
 /*
- * Renews the lease from the newest beat that enough nodes have acknowledged.
- * Starts from the newest beat that corosync has delivered back to this node,
+ * Renews the lease from the newest request that enough nodes have acknowledged.
+ * Starts from the newest request that corosync has delivered back to this node,
  * not from the newest one sent. Otherwise a node that is cut off from corosync
- * could renew its lease with its own vote and the quorum device's. Beats of an
- * earlier group do not count, because the device now votes for the present
- * members, which may not know them.
+ * could renew its lease with its own vote and the quorum device's. Requests
+ * from before the last change of the process group do not count, because the
+ * device now votes for the present members, which may not have received them.
  */
 static void
 count_echoes(struct lease *lease)
@@ -291,9 +298,12 @@ append_echo(struct lease_beat *beat, struct lease_echo echo)
 	beat->echoes[beat->nechoes++] = echo;
 }
 
-/* Adds the echo for this peer's newest beat and, after a change of the group,
- * the time for which the peer may still have a lease. The two are separate,
- * because that lease may come from beats that the others have not received. */
+/*
+ * Adds two entries about this peer to the outgoing message: the acknowledgement
+ * of its newest lease request and, after a change of the group, the time for
+ * which it may still have a lease. The two are separate, because that lease may
+ * come from requests that the other nodes have not received.
+ */
 static void
 put_echo(struct lease *lease, struct lease_peer *peer, struct moment now,
     struct lease_beat *beat)
@@ -337,10 +347,10 @@ is_late(const struct lease *lease, struct moment now)
 }
 
 /*
- * Returns true if the next beat must request a renewal. An extra beat, which
- * only replies to another node, does so only if the last request is obsolete or
- * old. Otherwise two nodes that get no lease would answer each other's urgent
- * requests without end.
+ * Returns true if the next lease message must request a renewal. An extra
+ * message, which only replies to another node, does so only if the last request
+ * is obsolete or old. Otherwise two nodes that get no lease would answer each
+ * other's urgent requests without end.
  */
 static bool
 needs_request(const struct lease *lease, struct moment now)
@@ -418,7 +428,7 @@ handle_echo(struct lease *lease, uint32_t sender, const struct lease_echo *echo)
 }
 
 /*
- * Returns true if this node has itself received the beat that the echo
+ * Returns true if this node has itself received the lease request that `echo`
  * acknowledges. In that case it already knows how long to wait for that lease.
  */
 static bool
@@ -622,7 +632,7 @@ lease_direct_ask(const struct lease *lease, uint64_t group, struct moment now,
 
 /*
  * Extends the time for which this node waits for the requester's lease, unless
- * the same beat was already received through corosync.
+ * the same request was already received through corosync.
  */
 bool
 lease_direct_on_request(struct lease *lease, uint64_t group, uint32_t asker,
@@ -641,8 +651,10 @@ lease_direct_on_request(struct lease *lease, uint64_t group, uint32_t asker,
 	return true;
 }
 
-/* Counts the votes of this node and of all nodes that have acknowledged this
- * beat by a direct message. */
+/*
+ * Counts the votes of this node and of all nodes that have acknowledged this
+ * lease request by a direct message, bypassing corosync.
+ */
 static unsigned
 direct_votes_for(struct lease *lease, uint64_t number)
 {

@@ -31,18 +31,21 @@
 #define LEASE_NODES_MAX  16 /* the same as in partition.h */
 #define LEASE_BEAT_MS    200
 #define LEASE_HASHES_MAX 8 /* the same as in addresses.h */
-/* The sending times of this many recent beats are kept. */
+/* The sending times of this many recent lease requests (beats) are kept. */
 #define LEASE_SENT_MAX 64
 /*
- * A beat has up to two entries for each node: an acknowledgement, and the time
- * for which that node may still have a lease.
+ * A lease message (struct lease_beat) has up to two entries for each node: an
+ * acknowledgement, and the time for which that node may still have a lease.
  */
 #define LEASE_ECHOES_MAX (2 * LEASE_NODES_MAX)
 
 struct lease_votes {
 	unsigned quorum;       /* votes needed for quorum; 0: unknown */
 	unsigned device_votes; /* the quorum device's present votes */
-	/* This partition is not yet allowed to act on these votes. */
+	/*
+	 * The quorum device casts its votes, but has not yet allowed this
+	 * partition to act on them.
+	 */
 	bool is_tentative;
 	unsigned nvoters;
 	struct {
@@ -54,8 +57,9 @@ struct lease_votes {
 struct lease_echo {
 	uint32_t node;
 	/*
-	 * The node's newest beat, which this entry acknowledges. If number is
-	 * 0, the entry acknowledges nothing and only reports left_ms.
+	 * Identifies the node's newest lease request, which this entry
+	 * acknowledges. If `number` is 0, the entry acknowledges nothing and
+	 * only reports left_ms.
 	 */
 	uint64_t epoch, number;
 	/* Time until the node's lease has certainly expired. */
@@ -75,8 +79,11 @@ struct lease_beat {
 	 * they assume that the sender has no lease.
 	 */
 	uint32_t lease_ms;
-	/* The sender was started recently and does not know which beats it has
-	 * acknowledged before. For this long, any node may have a lease. */
+	/*
+	 * The sender was started recently and does not know which lease
+	 * requests it has acknowledged before. For this long, any node may have
+	 * a lease.
+	 */
 	uint32_t blind_ms;
 	bool is_urgent; /* the sender needs a reply at once */
 	/* The hashes of the sender's client addresses. */
@@ -88,13 +95,21 @@ struct lease_beat {
 
 struct lease_peer {
 	uint32_t node; /* 0: unused entry */
-	/* This node's newest beat that the peer has acknowledged. */
+	/*
+	 * The number of this node's newest lease request that the peer has
+	 * acknowledged.
+	 */
 	uint64_t echoed;
-	/* Like echoed, but acknowledged by a direct message. */
+	/*
+	 * Like `echoed`, but acknowledged by a direct message, which bypasses
+	 * corosync.
+	 */
 	uint64_t direct;
-	uint64_t epoch, number; /* the peer's newest beat */
-	uint32_t lease_ms;      /* lease_ms in the peer's newest beat */
-	/* This node has yet to acknowledge the peer's newest beat. */
+	/* Identify the peer's newest lease request. */
+	uint64_t epoch, number;
+	/* The duration of the lease that the peer has last requested. */
+	uint32_t lease_ms;
+	/* This node has yet to acknowledge the peer's newest lease request. */
 	bool is_due;
 	/*
 	 * Since the group last changed, the peer has reported which nodes may
@@ -106,8 +121,8 @@ struct lease_peer {
 	/* From this time on, the peer's lease has certainly expired. */
 	struct moment over;
 	/*
-	 * The value that `over` got when the peer last requested its lease by a
-	 * direct message.
+	 * Like `over`, but as it was when the peer last requested its lease by
+	 * a direct message, which bypasses corosync.
 	 */
 	struct moment direct_over;
 };
@@ -119,8 +134,8 @@ struct lease_peer {
  */
 struct lease_pair {
 	/*
-	 * This node's quorum device and the other keeper, respectively, support
-	 * these limits.
+	 * has_device: this node's quorum device supports these time limits.
+	 * has_peer: the other node's keeper does.
 	 */
 	bool has_device, has_peer;
 	int64_t offered_ms; /* this node's limit, as it announces it */
@@ -130,7 +145,7 @@ struct lease_pair {
 	struct moment covered;
 	/*
 	 * The earliest time at which the other node's limit can have passed,
-	 * calculated from its beats.
+	 * calculated from its lease messages.
 	 */
 	struct moment over;
 };
@@ -140,8 +155,8 @@ struct lease_pair {
  */
 struct lease_handover {
 	/*
-	 * The longest T_wait that the old keeper has promised to other nodes,
-	 * and that may not have passed yet.
+	 * The longest time for which the old keeper has promised to wait for
+	 * another node's lease to expire, if that wait may not be over yet.
 	 */
 	int64_t wait_ms;
 	/* lease_ends() when the old keeper exited; 0: unknown. */
@@ -165,26 +180,37 @@ struct lease {
 	struct lease_votes votes; /* present votes */
 	bool is_wanted;
 	struct moment wanted_at;
-	uint64_t number; /* the number of the last beat sent */
-	uint64_t former; /* beats up to this number no longer count */
-	/* The last beat of a lease that lease_return() has given up. */
+	uint64_t number; /* number of the last lease request sent */
+	/* Lease requests up to this number can no longer renew the lease. */
+	uint64_t former;
+	/*
+	 * The number of the last request for a lease that lease_return() has
+	 * given up.
+	 */
 	uint64_t returned;
-	/* The next beat must announce that this node has given up its lease. */
+	/*
+	 * The next lease message must announce that this node has given up its
+	 * lease.
+	 */
 	bool is_returning;
 	struct moment sent[LEASE_SENT_MAX];
-	/* For each beat, the lease's end if a majority acknowledges the beat.
+	/*
+	 * For each recent lease request, when the lease ends if a majority
+	 * acknowledges that request.
 	 */
 	struct moment until[LEASE_SENT_MAX];
-	uint32_t asked_ms; /* lease_ms in the last beat */
-	/* The number of the beat that has last renewed the lease. */
+	/* The duration of the lease that this node has last requested. */
+	uint32_t asked_ms;
+	/* The number of the request that has last renewed the lease. */
 	uint64_t granted;
-	struct moment end;     /* end of the lease; 0: there is none */
-	struct moment renewed; /* sending time of the last acknowledged beat */
+	struct moment end; /* end of the lease; 0: there is none */
+	/* When the request that has last renewed the lease was sent. */
+	struct moment renewed;
 	unsigned nhashes;
 	uint32_t hashes[LEASE_HASHES_MAX];
 	/*
-	 * The next beat is due at once, and must report which nodes may still
-	 * have a lease.
+	 * The next lease message is due at once, and must report which nodes
+	 * may still have a lease.
 	 */
 	bool must_report;
 	struct lease_peer peers[LEASE_NODES_MAX];
@@ -203,8 +229,8 @@ struct lease_handover lease_hand_over(
 void lease_inherit(struct lease *lease, const struct lease_handover *handover);
 
 /*
- * Sets the durations that later beats use. Called when corosync's timeouts
- * change.
+ * Sets the durations that later lease requests use. Called when corosync's
+ * timeouts change.
  */
 void lease_set_times(struct lease *lease, const struct lease_times *times);
 
@@ -221,14 +247,18 @@ void lease_on_group(struct lease *lease, uint32_t self, const uint32_t nodes[],
 void lease_set_hashes(
     struct lease *lease, const uint32_t *hashes, unsigned nhashes);
 
-/* Returns true if the node's last beat listed an address with this hash. */
+/*
+ * Returns true if the node's last lease message listed a client address with
+ * this hash.
+ */
 bool lease_has_hash(const struct lease *lease, uint32_t node, uint32_t hash);
 
 void lease_want(struct lease *lease, bool is_wanted, struct moment now);
 
 /*
- * Fills in the beat to be sent now, or returns false if there is none. Must be
- * called every LEASE_BEAT_MS, and when lease_hurries() returns true.
+ * Fills in the lease message (beat) to be sent now, or returns false if none is
+ * due. Must be called every LEASE_BEAT_MS, and when lease_hurries() returns
+ * true.
  */
 bool lease_next(
     struct lease *lease, struct moment now, struct lease_beat *ret_beat);
@@ -236,7 +266,10 @@ bool lease_next(
 /* Returns true if another node is waiting for a message from this node. */
 bool lease_hurries(const struct lease *lease);
 
-/* Handles a beat that Corosync has delivered, which may be this node's own. */
+/*
+ * Handles a lease message (beat) that Corosync has delivered, which may be this
+ * node's own.
+ */
 void lease_on_beat(struct lease *lease, uint32_t sender,
     const struct lease_beat *beat, struct moment now);
 
@@ -346,7 +379,10 @@ bool lease_direct_ask(const struct lease *lease, uint64_t group,
 bool lease_direct_on_request(struct lease *lease, uint64_t group,
     uint32_t asker, const struct lease_question *question, struct moment now);
 
-/* Counts a direct reply by which a node acknowledges a beat of this node. */
+/*
+ * Counts a reply by which a node acknowledges this node's lease request
+ * directly, bypassing corosync.
+ */
 void lease_direct_count(struct lease *lease, uint32_t sender,
     const struct lease_reply *reply, struct moment now);
 

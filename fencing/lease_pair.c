@@ -17,8 +17,9 @@ takes_part(const struct lease *lease)
 }
 
 /*
- * A limit is offered only if both nodes' quorum devices gather evidence.
- * Otherwise the limit could stop a healthy primary.
+ * This node promises to stop its primary within a time limit only if the quorum
+ * devices of both nodes report whether the other node is alive. Otherwise the
+ * limit could stop a healthy primary.
  */
 void
 lease_pair_offer(struct lease *lease)
@@ -141,8 +142,9 @@ lease_pair_on_beat(struct lease *lease, struct lease_peer *peer,
 			repeated_ms = (uint32_t)beat->echoes[i].number;
 		}
 	/*
-	 * Wait under the peer's former limit too, because its watchdog may have
-	 * been fed under that limit until now.
+	 * Before the peer's new time limit is stored, record a wait for its
+	 * former one, because the peer may have fed its watchdog under that
+	 * limit until now.
 	 */
 	lease_pair_promise(lease, peer, now);
 	lease->must_report |=

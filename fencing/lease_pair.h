@@ -71,8 +71,8 @@ bool lease_pair_is_over(
 void lease_pair_release(struct lease *lease);
 
 /*
- * Returns true if a node need not stop its primary yet, because limit_ms,
- * measured from the time `covered`, is not about to pass.
+ * Returns true if a node need not stop its primary yet, because its time limit
+ * (limit_ms, measured from the time `covered`) is not about to pass.
  */
 bool lease_pair_is_within(
     int64_t limit_ms, struct moment covered, struct moment now);
@@ -87,16 +87,17 @@ void lease_pair_extend(int64_t limit_ms, const struct lease_evidence *evidence,
 /* Only lease.c calls the functions below. */
 
 /*
- * Recomputes the limit that this node offers. Must be called when lease->times
- * has changed.
+ * Recomputes the time within which this node promises to stop its primary after
+ * it has lost contact with the other node. Must be called when lease->times has
+ * changed.
  */
 void lease_pair_offer(struct lease *lease);
 
 void lease_pair_cover(struct lease *lease, struct moment sent);
 
 /*
- * Returns end, or the time margin_ms before this node's limit passes if that is
- * earlier.
+ * Returns `end`, or an earlier time if this node's promise to stop its primary
+ * requires it: margin_ms before the promised time limit passes.
  */
 struct moment lease_pair_limit(
     const struct lease *lease, struct moment end, int64_t margin_ms);

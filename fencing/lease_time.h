@@ -36,8 +36,8 @@ int64_t lease_time_wait_ms(int64_t lease_ms);
 /*
  * Returns the longest suitable watchdog timeout in seconds. The watchdog is fed
  * only if it would reset the node before the lease ends, and the timeout leaves
- * room for echoes that are up to 1 s late. 0: the lease is too short for a
- * watchdog.
+ * room for acknowledgements of lease requests that are up to 1 s late. 0: the
+ * lease is too short for a watchdog.
  */
 unsigned lease_time_watchdog_s(int64_t lease_ms);
 

@@ -4,9 +4,9 @@
 #include "fencing/lease_time.h"
 
 /*
- * token + consensus, after which Corosync drops a node, exceeds the tolerance
- * by this much. That leaves time for knet's next ping and for a join message
- * after a stall.
+ * Corosync drops a silent node after its timeouts "token" plus "consensus".
+ * That sum exceeds the tolerated stall by this much, which leaves time for
+ * knet's next ping and for a join message after a stall.
  */
 #define REJOIN_MS 410
 /*
@@ -15,8 +15,8 @@
  */
 #define TOKEN_MAX_MS 3000
 /*
- * knet must report a broken link this long before the tolerance has passed, so
- * that the keepers choose the node to drop before Corosync does.
+ * knet must report a broken link this long before the tolerated stall time has
+ * passed, so that the keepers choose the node to drop before Corosync does.
  */
 #define LINK_LEAD_MS    1200
 #define DEVICE_LEAST_MS 5000
@@ -37,7 +37,10 @@ struct tolerance_timers
 tolerance_timers(unsigned tolerance_s)
 {
 	uint32_t stall_ms = tolerance_s * 1000;
-	/* Corosync requires that consensus is at least 1.2 times token. */
+	/*
+	 * Corosync requires that its timeout "consensus" is at least 1.2 times
+	 * "token".
+	 */
 	uint32_t token_ms = (stall_ms + REJOIN_MS) / 220 * 100;
 
 	if (token_ms > TOKEN_MAX_MS)

@@ -69,9 +69,9 @@ struct lease_times {
 	 */
 	int64_t wait_ms;
 	/*
-	 * The longest T_wait that any GaussHA version uses with this
-	 * configuration. A keeper that has just started assumes that its
-	 * predecessor has promised to wait this long.
+	 * The longest wait for another node's lease (wait_ms) that any GaussHA
+	 * version uses with this configuration. A keeper that has just started
+	 * assumes that its predecessor has promised to wait this long.
 	 */
 	int64_t blind_ms;
 	/*

@@ -23,7 +23,7 @@ struct watchdog {
 	 * device reports.
 	 */
 	struct watchdog_traits traits;
-	unsigned set_s;      /* the requested timeout */
+	unsigned set_s; /* the timeout that was requested from the device */
 	bool is_unstoppable; /* an attempt to stop it failed */
 };
 

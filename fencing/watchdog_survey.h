@@ -3,7 +3,8 @@
  * watchdog_survey.h - finds the node's watchdog devices and their properties.
  *
  * No device is opened, because that would start it. Only /dev, /sys and /proc
- * are read, so no disk can delay the keeper. root is "", except in tests.
+ * are read, so no disk can delay the keeper. The argument `root` is a prefix
+ * for these paths; it is "", except in tests.
  */
 #ifndef FENCING_WATCHDOG_SURVEY_H
 #define FENCING_WATCHDOG_SURVEY_H
@@ -14,13 +15,17 @@
 bool watchdog_survey_is_virtual(const char *root);
 
 /*
- * Lists all devices if wanted is WATCHDOG_DEFAULT, otherwise only the wanted
- * device if it exists. Does not find the programs that have them open.
+ * Lists all watchdog devices if `wanted` is WATCHDOG_DEFAULT, otherwise only
+ * the device at that path, if it exists. Does not find the programs that have
+ * them open.
  */
 void watchdog_survey(const char *root, const char *wanted, bool is_virtual,
     struct watchdog_survey *ret_survey);
 
-/* Examines a single path. Returns false if it does not exist. */
+/*
+ * Reads the properties of the watchdog device at a single path. Returns false
+ * if it does not exist.
+ */
 bool watchdog_survey_device(
     const char *root, const char *path, struct watchdog_traits *ret_device);
 

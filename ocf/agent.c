@@ -74,8 +74,11 @@ read_file(const char *path)
 	return found;
 }
 
-/* Stores the data for the next monitor. If that fails, the record in Pacemaker
- * remains until an administrator cleans it up. */
+/*
+ * Stores the times of a degraded result for the next monitor. If that fails,
+ * Pacemaker lists that result as a failed action until an administrator cleans
+ * it up.
+ */
 static void
 write_file(const char *path, const struct degradation *degradation)
 {

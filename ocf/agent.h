@@ -45,7 +45,8 @@ struct degradation {
 
 enum degradation_step {
 	DEGRADATION_WAIT,
-	DEGRADATION_REMEMBER, /* store the changed struct */
+	/* Store the changed struct degradation for the next monitor. */
+	DEGRADATION_REMEMBER,
 	/*
 	 * The resource is healthy again: find out when Pacemaker's record of
 	 * the degraded result can be removed.

@@ -133,7 +133,10 @@ write_parameter(struct document *document, const struct param *row)
 	begin_element(document, "parameter");
 	set_attribute(document, "name", row->name);
 	set_attribute(document, "required", row->fallback == NULL ? "1" : "0");
-	/* OCF 1.1 uses unique-group, older versions use unique. */
+	/*
+	 * OCF 1.1 uses the attribute "unique-group", older versions use
+	 * "unique".
+	 */
 	set_attribute(document, "unique", row->unique ? "1" : "0");
 	if (row->unique)
 		set_attribute(document, "unique-group", row->name);

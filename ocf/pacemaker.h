@@ -189,8 +189,9 @@ bool pacemaker_forget_node(
 #define PACEMAKER_VIPS_PATH_MAX 1024
 
 /*
- * Writes the XPath expression that finds the parameter ip of each vip resource
- * that is colocated with the database's primary and not disabled. Pure.
+ * Writes the XPath expression that finds the parameter "ip" of each vip
+ * resource that is colocated with the database's primary and not disabled.
+ * Pure.
  */
 void pacemaker_vips_path(
     const char *database, char ret_path[PACEMAKER_VIPS_PATH_MAX]);

@@ -27,7 +27,10 @@ struct param {
 	 * required */
 	const char *fallback;
 	unsigned min, max; /* PARAM_COUNT and PARAM_SECONDS only */
-	/* PARAM_CHOICE only: the valid words, such as "restart failover". */
+	/*
+	 * PARAM_CHOICE only: the valid words, separated by blanks, such as
+	 * "restart failover".
+	 */
 	const char *choices;
 	bool unique;     /* must be different for each resource */
 	bool reloadable; /* a change needs reload-agent, not a restart */

@@ -11,9 +11,10 @@ has_node(const struct peer_message_nodes *nodes, uint32_t id)
 }
 
 /*
- * Returns true if the peer runs, has this node in its last view, and has not
- * yet accepted that this node gives up the vote. A peer whose ring is changing
- * reports no view, and is assumed to have this node in it.
+ * Returns true if the peer runs, has this node in its last view (the keepers'
+ * agreed membership), and has not yet accepted that this node gives up the
+ * vote. A peer whose ring is changing reports no view, and is assumed to have
+ * this node in it.
  */
 static bool
 awaits_yield(
@@ -91,9 +92,10 @@ decide_peer_counts(const struct facts *facts,
 	if (index == VOTE_NODES_MAX)
 		return false;
 	/*
-	 * Reject a sender whose installation differs from the one that the
-	 * roster has for its node id. A sender in the ring is accepted: it may
-	 * be a new node that the roster does not have yet.
+	 * Reject a sender if the random number that identifies its records (its
+	 * installation) differs from the one that the keeper knows for its node
+	 * id. A sender in the ring is accepted: it may be a new node that the
+	 * keeper has not recorded yet.
 	 */
 	for (unsigned i = 0; i < facts->qdevice.nechoes; i++) {
 		const struct qdevice_echo *echo = &facts->qdevice.echoes[i];
@@ -106,9 +108,9 @@ decide_peer_counts(const struct facts *facts,
 			return false;
 	}
 	/*
-	 * A gateway may replace the source address of a message that it relays,
-	 * so a relayed message is also accepted if it has the node's known
-	 * epoch.
+	 * A gateway may replace the source address of a message that it relays.
+	 * So a relayed message is also accepted if it has the node's known
+	 * epoch, the random number of its daemon's present run.
 	 */
 	return config_has_address(&facts->config, message->sender, from) ||
 	       (message->way == PEER_MESSAGE_RELAYED &&

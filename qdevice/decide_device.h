@@ -79,16 +79,18 @@ struct register_facts {
 bool decide_register(const struct register_facts *facts);
 
 /*
- * May an administrator confirm that a missing node is off? That is allowed only
- * if it would get this partition the vote, and nothing contradicts it. It is
- * refused if the node shows a sign of life or was not in the last view, if the
- * vote is withheld for a reason that the confirmation does not remove, or if
- * the local keeper started after the last view.
+ * May an administrator confirm that a missing node is off?
+ *
+ * That is allowed only if it would get this partition the vote, and nothing
+ * contradicts it. It is refused if the node shows a sign of life or was not in
+ * the keepers' last agreed membership (view), if the vote is withheld for a
+ * reason that the confirmation does not remove, or if the local keeper started
+ * after the last view.
  */
 
 /*
- * Decides for the node at this index. verdict is the result of decide_vote()
- * for the same facts.
+ * Decides whether an administrator may confirm that the node at this index is
+ * off. `verdict` is the result of decide_vote() for the same facts.
  */
 enum qdevice_off decide_off(const struct vote_facts *facts,
     const struct vote_verdict *verdict, unsigned index);

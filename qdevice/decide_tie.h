@@ -18,30 +18,34 @@ uint32_t decide_tie_missing(const struct vote_facts *facts);
 bool decide_tie_has_most(uint32_t set, unsigned nnodes);
 
 /*
- * Returns true if all members of the view in `newest` are known to have
- * installed it. A member that stored the view without receiving all
- * confirmations cannot know whether the others rely on that view or on the
- * previous one.
+ * Returns true if all members of the view (the keepers' agreed membership) in
+ * `newest` are known to have stored it. A member that stored the view without
+ * receiving all confirmations cannot know whether the others rely on that view
+ * or on the previous one.
  */
 bool decide_tie_is_complete(const struct vote_facts *facts,
     const struct vote_report reports[], const struct vote_report *newest);
 
 /*
  * Returns a value less than, equal to or greater than 0 if this partition has
- * less than, exactly or more than half of the members of the newest view.
+ * less than, exactly or more than half of the members of the newest view (the
+ * keepers' agreed membership).
  */
 int decide_tie_share(
     const struct vote_facts *facts, const struct vote_report *newest);
 
 /*
- * Returns true if this process has seen the last installed view active, and has
- * not given up its continuity (decide_vote.h) since.
+ * Returns true if this process has seen the keepers working in their last
+ * agreed membership (view), and this node has not given up its claim to the
+ * vote since (its continuity, decide_vote.h).
  */
 bool decide_tie_saw_view(
     const struct vote_state *state, const struct vote_keeper_state *keeper);
 
-/* Returns true if the missing nodes acknowledged this node's lease less than a
- * lease ago. */
+/*
+ * Returns true if the missing nodes have acknowledged this node's lease so
+ * recently that the lease has not expired.
+ */
 bool decide_tie_is_leased(
     const struct vote_keeper_state *keeper, struct moment now);
 
@@ -64,8 +68,9 @@ uint32_t decide_tie_living(
     const struct vote_facts *facts, const struct vote_report reports[]);
 
 /*
- * Returns true if all missing members of the view have announced that they give
- * up the vote. They decided that themselves, so no other evidence is needed.
+ * Returns true if all nodes that are missing from the keepers' last agreed
+ * membership (view) have announced that they give up the vote. They decided
+ * that themselves, so no other evidence is needed.
  */
 bool decide_tie_all_yielded(const struct vote_facts *facts,
     const struct vote_report reports[], const struct vote_report *newest);
@@ -76,10 +81,12 @@ bool decide_tie_all_yielded(const struct vote_facts *facts,
 bool decide_tie_is_confirmation_current(
     const struct vote_state *state, const struct vote_facts *facts);
 
-/* Returns true if an administrator has confirmed that all missing members of
- * the last installed view are off, and this node's keeper has had that view
- * active since its start. The device may have been started later: the
- * confirmation replaces what it would have observed. */
+/*
+ * Returns true if an administrator has confirmed that all nodes are off which
+ * are missing from the keepers' last agreed membership (view), and this node's
+ * keeper has worked in that view since its start. The quorum device may have
+ * been started later: the confirmation replaces what it would have observed.
+ */
 bool decide_tie_are_off(
     const struct vote_facts *facts, const struct vote_report *newest);
 
@@ -116,8 +123,11 @@ bool decide_tie_is_broken(bool is_holding, bool has_evidence);
 bool decide_tie_all_are_due(
     const struct vote_facts *facts, const struct vote_report reports[]);
 
-/* Returns a value less than, equal to or greater than 0 if a is lower than,
- * equal to or higher than b. */
+/*
+ * Compares the ranks that decide which half of the nodes continues. Returns a
+ * value less than, equal to or greater than 0 if a is lower than, equal to or
+ * higher than b.
+ */
 int decide_tie_compare(const struct vote_rank *a, const struct vote_rank *b);
 
 #endif

@@ -6,7 +6,10 @@
 #include "lib/node_set.h"
 #include "qdevice/decide_tie.h"
 
-/* The facts, with this node's own report added to those of the others. */
+/*
+ * The working data of one call of decide_vote(): the facts, and the reports of
+ * all members of the partition, including this node.
+ */
 struct weighing {
 	struct vote_state *state;
 	const struct vote_facts *facts;
@@ -21,10 +24,11 @@ own(struct weighing *weighing)
 }
 
 /*
- * Ends this node's continuity (decide_vote.h) in this view and all older ones.
- * Only a later view restores it, because other nodes may already rely on this
- * node's announcement that it gives up the vote. So such an announcement that
- * arrives late or is replayed does no harm.
+ * Gives up this node's claim to the vote (its continuity, decide_vote.h) in
+ * this view of the keepers and all older ones. Only a later view restores the
+ * claim, because other nodes may already rely on this node's announcement that
+ * it gives up the vote. So such an announcement that arrives late or is
+ * replayed does no harm.
  */
 static void
 give_up(struct vote_state *state, uint64_t view)
@@ -38,10 +42,11 @@ give_up(struct vote_state *state, uint64_t view)
 }
 
 /*
- * Records the last view that this process saw active with all its members in
- * the ring. Only a new view restores lost continuity (decide_vote.h); a new
- * ring does not. Otherwise a node that was frozen, and then briefly meets the
- * other node, would have an old view and a new lease.
+ * Records the last view (agreed membership) in which this process saw the
+ * keepers working, with all its members in the ring. Only a new view restores a
+ * lost claim to the vote (continuity, decide_vote.h); a new ring does not.
+ * Otherwise a node that was frozen, and then briefly meets the other node,
+ * would have an old view and a new lease.
  */
 static void
 note_view(struct vote_state *state, const struct vote_facts *facts)
@@ -54,8 +59,8 @@ note_view(struct vote_state *state, const struct vote_facts *facts)
 }
 
 /*
- * Returns true if a view with other nodes was installed since this half of the
- * nodes was allowed to act alone.
+ * Returns true if the keepers have agreed on a membership (view) with other
+ * nodes since this half of the nodes was allowed to act alone.
  */
 static bool
 has_met_others(const struct vote_state *state, const struct vote_facts *facts)
@@ -137,8 +142,10 @@ all_reported(const struct weighing *weighing, bool with_keeper)
 	return true;
 }
 
-/* Returns the report with the latest view that any member of this partition has
- * installed. */
+/*
+ * Returns the report of that member of this partition whose keeper has stored
+ * the latest view (agreed membership).
+ */
 static const struct vote_report *
 find_newest(const struct weighing *weighing)
 {
@@ -152,8 +159,11 @@ find_newest(const struct weighing *weighing)
 	return newest;
 }
 
-/* Returns true if all members of the newest view that are in this partition
- * have continuity. Other nodes do not count. */
+/*
+ * Returns true if all members of the keepers' newest view that are in this
+ * partition have continuity: their records are known to be up to date
+ * (decide_vote.h). Other nodes do not count.
+ */
 static bool
 all_are_continuous(const struct weighing *weighing)
 {
@@ -167,7 +177,11 @@ all_are_continuous(const struct weighing *weighing)
 	return in_view != 0;
 }
 
-/* Checks rules 2 to 4 of decide_vote.h. */
+/*
+ * Looks for evidence that the missing nodes do not act: they have given up the
+ * vote, or they are silent while this partition reaches the gateway (rules 2 to
+ * 4 of decide_vote.h).
+ */
 static enum vote_reason
 find_evidence(const struct weighing *weighing)
 {
@@ -221,8 +235,8 @@ may_act_at(const struct vote_facts *facts, enum vote_reason reason)
 }
 
 /*
- * Decides about a partition that has exactly half of the nodes, and exactly
- * half of the last view's members.
+ * Decides about a partition that has exactly half of the configured nodes, and
+ * exactly half of the keepers' last agreed membership (view).
  */
 static enum vote_reason
 weigh_tie(struct weighing *weighing)
@@ -287,8 +301,11 @@ weigh(struct weighing *weighing)
 	return weigh_half(weighing);
 }
 
-/* Returns true if a missing node is alive, has sent its rank, and ranks higher
- * than this partition. */
+/*
+ * Returns true if a missing node is alive and its half of the nodes takes
+ * precedence over this partition (struct vote_rank), according to that node's
+ * message.
+ */
 static bool
 is_lower(const struct weighing *weighing)
 {
@@ -324,17 +341,18 @@ ends_here(const struct weighing *weighing, enum vote_reason reason)
 	if (reason == VOTE_LIFE_SEEN && is_lower(weighing))
 		return true;
 	/*
-	 * If a sign of life has interrupted the wait, keep the continuity while
-	 * the lease lasts: the missing node may still give up the vote, or join
+	 * If a missing node's sign of life has interrupted the wait for its
+	 * lease, do not give up the claim to the vote while this node's own
+	 * lease lasts: the missing node may still give up the vote, or join
 	 * this ring.
 	 */
 	if (decide_tie_is_broken(state->is_holding, is_evidence(reason)))
 		return reason != VOTE_LIFE_SEEN ||
 		       !decide_tie_is_leased(keeper, facts->now);
 	/*
-	 * If one member has lost its continuity, this half cannot get the vote
-	 * any more. All its members give up the vote, so that the other half
-	 * need not wait for them.
+	 * If one member cannot be sure that its record is up to date (it has no
+	 * continuity), this half cannot get the vote any more. All its members
+	 * give up the vote, so that the other half need not wait for them.
 	 */
 	if (reason == VOTE_NO_CONTINUITY)
 		return true;
@@ -347,8 +365,9 @@ ends_here(const struct weighing *weighing, enum vote_reason reason)
 }
 
 /*
- * Returns the view in which this node announces that it gives up the vote, or
- * 0. A node whose partition has the vote announces nothing.
+ * Returns the number of the view (the keepers' agreed membership) for which
+ * this node announces that it gives up the vote, or 0. A node whose partition
+ * has the vote announces nothing.
  */
 static uint64_t
 yields(const struct weighing *weighing, const struct vote_verdict *verdict)
@@ -360,7 +379,8 @@ yields(const struct weighing *weighing, const struct vote_verdict *verdict)
 	if (verdict->cast || view == 0 || state->lost_view < view)
 		return 0;
 	/*
-	 * If this node is the view's only member, no other node waits for it.
+	 * If this node was the only member of the keepers' last view, no other
+	 * node waits for its announcement.
 	 */
 	return keeper->nmembers == 1 ? 0 : view;
 }
@@ -393,9 +413,10 @@ is_early(const struct vote_state *state, const struct vote_facts *facts)
 
 /*
  * Returns true while a missing node that has reappeared during the wait for its
- * lease may still join this ring. A ring with that node needs no continuity, so
- * the vote stays cast even if the continuity ends meanwhile. Otherwise a node
- * that returns late in the wait would stop the primary.
+ * lease may still join this ring. A ring with that node gets the vote in any
+ * case, so the vote stays cast even if this node loses its own claim to it (its
+ * continuity) meanwhile. Otherwise a node that returns late in the wait would
+ * stop the primary.
  */
 static bool
 is_meeting(const struct weighing *weighing, enum vote_reason reason)
@@ -411,11 +432,13 @@ is_meeting(const struct weighing *weighing, enum vote_reason reason)
 }
 
 /*
- * Returns the view in which this node gives up its continuity (decide_vote.h).
+ * Returns the view (the keepers' agreed membership) up to which this node gives
+ * up its claim to the vote (its continuity, decide_vote.h).
+ *
  * While the device starts it has no ring yet, but its keeper may already be in
- * an active view with all other nodes. That view is spared: no node waits for
- * this one, and it could not get the vote for as long as the view lasts. Any
- * other view is given up even without a ring, so that no node waits for a
+ * an active view with all other nodes. That view is not given up: no node waits
+ * for this one, and it could not get the vote for as long as the view lasts.
+ * Any other view is given up even without a ring, so that no node waits for a
  * Corosync that never starts.
  */
 static uint64_t
@@ -447,9 +470,10 @@ finish(struct weighing *weighing, struct vote_verdict *verdict)
 		state->interrupted = facts->now;
 	}
 	/*
-	 * A node without continuity in the keeper's view also announces that it
-	 * gives up the vote, for example if it was absent while the view was
-	 * active. It can never get the vote in that view.
+	 * A node that cannot be sure that its record is up to date (it has no
+	 * continuity) also announces that it gives up the vote, for example if
+	 * it was absent while the other keepers worked. It can never get the
+	 * vote before the keepers agree on a new membership.
 	 */
 	if (facts->has_corosync && facts->keeper.is_known && !verdict->cast &&
 	    !is_continuous(state, facts) &&

@@ -67,10 +67,15 @@ struct why;
  */
 struct vote_state {
 	struct moment last; /* when decide_vote() last ran */
-	uint64_t seen_view; /* last view that this process saw active */
 	/*
-	 * In this view and all older ones, this node has given up its
-	 * continuity, and cannot help half of the nodes to get the vote.
+	 * The number of the last view (agreed membership) in which this process
+	 * saw the keepers working.
+	 */
+	uint64_t seen_view;
+	/*
+	 * This node has given up its claim to the vote (its continuity) in the
+	 * view with this number and in all older ones. There it cannot help
+	 * half of the nodes to get the vote.
 	 */
 	uint64_t lost_view;
 	/*
@@ -90,7 +95,10 @@ struct vote_state {
 	uint32_t turn;
 	/* The half of the nodes that has been allowed to act; 0: none. */
 	uint32_t latched;
-	/* The last installed view when that half was allowed to act. */
+	/*
+	 * The number of the keepers' last view (agreed membership) when that
+	 * half was allowed to act.
+	 */
 	uint64_t latched_view;
 };
 
@@ -102,11 +110,15 @@ struct vote_verdict {
 	 * again. */
 	bool wait;
 	/*
-	 * With this decision, the node has given up its continuity (see above).
+	 * With this decision, the node has given up its continuity: it cannot
+	 * help half of the nodes to get the vote until the keepers agree on a
+	 * new membership.
 	 */
 	bool gave_up;
-	/* The view in which this node announces that it gives up the vote; 0:
-	 * none. */
+	/*
+	 * The number of the view (the keepers' agreed membership) for which
+	 * this node announces that it gives up the vote; 0: none.
+	 */
 	uint64_t yields;
 	struct vote_report report; /* to be sent to the other nodes */
 };

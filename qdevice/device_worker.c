@@ -42,8 +42,9 @@ struct registering {
 };
 
 enum registering_verdict {
-	REGISTERING_FAILED, /* corosync does not run: why has the reason */
-	REGISTERING_WAIT,   /* call again */
+	/* Corosync does not run; *why has the reason. */
+	REGISTERING_FAILED,
+	REGISTERING_WAIT, /* call again */
 	REGISTERING_NOW,
 };
 

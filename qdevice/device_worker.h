@@ -23,9 +23,12 @@
 #define DEVICE_WORKER_BEAT_MS 500
 
 enum device_worker_kind {
-	/* Corosync does not run: why has the reason. */
+	/* Corosync does not run; the member `why` has the reason. */
 	DEVICE_WORKER_ABSENT = 1,
-	/* config and key are set. Sent at the start and after every change. */
+	/*
+	 * The event carries corosync's configuration and the key for messages.
+	 * It is sent at the start and after every change.
+	 */
 	DEVICE_WORKER_CONFIG,
 	DEVICE_WORKER_RING, /* a new ring; corosync waits for the vote */
 	DEVICE_WORKER_BEAT, /* the worker is alive; nothing has changed */

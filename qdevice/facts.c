@@ -11,10 +11,11 @@
 
 #define HUNG_MS 3000
 /*
- * In a cluster with a tolerance, Corosync counts as hung once it has been
- * silent for the tolerance plus this time. It is longer than
- * DEVICE_WORKER_BEAT_MS, but so short that this node gives up the vote while
- * Corosync on the other nodes still waits for their device's vote.
+ * In a cluster that is configured to tolerate stalls (fencing/tolerance.h),
+ * Corosync counts as hung once it has been silent for the tolerated time plus
+ * this time. It is longer than DEVICE_WORKER_BEAT_MS, but so short that this
+ * node gives up the vote while Corosync on the other nodes still waits for
+ * their device's vote.
  */
 #define HUNG_BEYOND_MS 700
 
@@ -54,9 +55,10 @@ apply_echo(const struct facts *facts, const struct qdevice_echo *echo,
 {
 	unsigned index = config_index(&facts->config, echo->node);
 	/*
-	 * The keeper measured received_ms and sent_ms at some time between this
-	 * daemon's request and its answer. Assume the earliest time for heard
-	 * and the latest for sent, which is the safe side.
+	 * The keeper measured the ages received_ms and sent_ms at some time
+	 * between this daemon's request and its answer. Assume the earliest
+	 * possible time for `heard` and the latest for `sent`, which is the
+	 * safe side.
 	 */
 	struct moment heard = moment_after(facts->asked, -echo->received_ms);
 	struct moment sent = moment_after(facts->answered, -echo->sent_ms);
@@ -91,9 +93,9 @@ are_fenced(const struct facts *facts)
 }
 
 /*
- * Returns false if the keeper reports no lease acknowledgement for some missing
- * member of the view. That member then counts as never having acknowledged this
- * node's lease.
+ * Returns false if the keeper reports no lease acknowledgement for some node
+ * that is missing from its last view (agreed membership). That node then counts
+ * as never having acknowledged this node's lease.
  */
 static bool
 has_all_echoes(
@@ -187,9 +189,9 @@ fill_missing(const struct facts *facts, unsigned index, struct moment now,
 	if (peer->yields != 0 && peer->yields >= facts->qdevice.view)
 		ret->yielded |= BIT(index);
 	/*
-	 * Ignore the rank of a node that is still in the former ring, so that
-	 * this node does not give up the vote for it: that node's Corosync may
-	 * hang, and then it gives up the vote too.
+	 * A node that still reports the former ring must not take precedence
+	 * over this one, so ignore its rank. Its Corosync may hang, in which
+	 * case it gives up the vote, and both nodes would have given it up.
 	 */
 	if (facts->config.tolerance_s != 0 &&
 	    ring_equal(peer->message.ring, facts->former_ring))
@@ -316,8 +318,9 @@ facts_fill_message(const struct facts *facts,
 	ret_message->yields = verdict->yields;
 	ret_message->rank = report->rank;
 	/*
-	 * Also list the living members of the ring in hears, because the peer's
-	 * facts_pair_update() needs them. The vote ignores these entries.
+	 * Also list the living members of the ring among the nodes that this
+	 * one hears, because the peer's facts_pair_update() needs them. The
+	 * vote ignores these entries.
 	 */
 	for (unsigned i = 0; i < count_nodes(facts); i++)
 		if (facts->config.tolerance_s != 0 && is_here(facts, i) &&
@@ -481,7 +484,8 @@ heard_by_peer(const struct facts *facts, const struct peer_liveness_peer *peer)
 
 /*
  * Returns the last time at which the peer is known not to have been preparing
- * to take over (not "quiet", see facts.h), or 0.
+ * to take over, or 0. A peer prepares for that while it reaches the gateway and
+ * receives nothing from this node ("quiet" in facts.h).
  */
 static struct moment
 find_cover(const struct pair_evidence *pair, const struct facts *facts,

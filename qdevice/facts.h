@@ -18,7 +18,8 @@ struct facts {
 	struct config config;
 	struct setting setting;
 	bool has_corosync;
-	struct ring ring; /* seq 0: none */
+	/* Corosync's present ring; its seq is 0 if there is none. */
+	struct ring ring;
 	struct ring former_ring;
 	/* The ring's members, as a set of indices into config.nodes. */
 	uint32_t members;
@@ -40,8 +41,8 @@ void facts_fill(
     const struct facts *facts, struct moment now, struct vote_facts *ret_facts);
 
 /*
- * Builds this node's message to the other quorum devices, except for epoch,
- * counter and way, which the caller sets.
+ * Builds this node's message to the other quorum devices, except for the
+ * members `epoch`, `counter` and `way`, which the caller sets.
  */
 void facts_fill_message(const struct facts *facts,
     const struct vote_verdict *verdict, struct moment now,

@@ -46,12 +46,16 @@ struct peer_liveness_peer {
 	struct peer_message message;
 	struct moment message_at;
 	struct peer_message_past past;
-	/* The epoch of the last message that the peer sent while it was in the
-	 * ring. */
+	/*
+	 * The random number that identifies the run of the peer's daemon (its
+	 * epoch), from the last message that the peer sent while it was in the
+	 * ring.
+	 */
 	uint64_t member_epoch;
 	/*
-	 * The latest view in which the peer, while outside this node's ring,
-	 * has announced that it gives up the vote; 0: none.
+	 * The number of the latest view (the keepers' agreed membership) for
+	 * which the peer, while outside this node's ring, has announced that it
+	 * gives up the vote; 0: none.
 	 */
 	uint64_t yields;
 	/*
@@ -63,8 +67,12 @@ struct peer_liveness_peer {
 };
 
 struct peer_liveness {
-	struct moment since;  /* start of the observation */
-	int64_t tolerance_ms; /* is added to PEER_LIVENESS_RELAY_MS */
+	struct moment since; /* start of the observation */
+	/*
+	 * The stall that the cluster tolerates; it is added to
+	 * PEER_LIVENESS_RELAY_MS.
+	 */
+	int64_t tolerance_ms;
 	/* The nodes, by their index in the configuration. */
 	struct peer_liveness_peer peers[VOTE_NODES_MAX];
 };

@@ -143,8 +143,11 @@ peer_message_get(const void *bytes, size_t nbytes,
 	       ret_message->sender != 0 && ret_message->epoch != 0;
 }
 
-/* Returns the index of this epoch. If it is unknown, returns the index of the
- * epoch that was heard longest ago. */
+/*
+ * Returns the index of the entry for this run of the sender's daemon (epoch).
+ * If the run is unknown, returns the index of the one that was heard longest
+ * ago.
+ */
 static unsigned
 find_epoch(const struct peer_message_past *past, uint64_t epoch)
 {

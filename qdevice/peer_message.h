@@ -42,10 +42,17 @@ struct peer_message {
 	struct ring ring;
 	bool has_corosync, has_keeper, is_complete, is_continuous;
 	bool has_gateway, is_due, casts, may_act;
-	uint64_t view; /* the last installed view */
+	/*
+	 * The number of the last view (agreed membership) that the sender's
+	 * keeper has stored.
+	 */
+	uint64_t view;
 	struct peer_message_nodes members;
 	unsigned nmembers;
-	/* The view in which the sender has given up the vote; 0: none. */
+	/*
+	 * The number of the view for which the sender has given up the vote; 0:
+	 * none.
+	 */
 	uint64_t yields;
 	struct vote_rank rank;
 	/* Missing nodes that the sender considers alive. */
@@ -79,13 +86,14 @@ bool peer_message_get(const void *bytes, size_t nbytes,
     const uint8_t key[SHA256_BYTES], struct peer_message *ret_message);
 
 struct peer_message_epoch {
-	uint64_t epoch; /* 0: none */
+	/* Identifies a run of the sender's daemon; 0: unused entry. */
+	uint64_t epoch;
 	uint64_t counter[PEER_MESSAGE_WAYS];
 };
 
 /*
- * The epochs of one sender, the most recently received first. Must be zeroed
- * before the first use.
+ * The message counters of one sender for each run of its daemon (epoch), the
+ * most recently heard run first. Must be zeroed before the first use.
  */
 struct peer_message_past {
 	struct peer_message_epoch epochs[PEER_MESSAGE_EPOCHS_MAX];

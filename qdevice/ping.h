@@ -54,7 +54,7 @@ enum packet_origin ping_receive(
 struct gateway {
 	bool answers;
 	/*
-	 * Pings in a row whose result differs from the present value of
+	 * The number of pings in a row whose result contradicts the member
 	 * `answers`.
 	 */
 	unsigned run;
@@ -63,8 +63,8 @@ struct gateway {
 	bool is_asked; /* a ping was sent */
 	struct moment asked;
 	/*
-	 * When the first and the last ping were sent of the present run of
-	 * answered pings; 0: the last ping was lost.
+	 * When the first and the last ping of the present series of answered
+	 * pings were sent; 0: the last ping was lost.
 	 */
 	struct moment first, last;
 };

@@ -65,7 +65,7 @@ find_owner(const struct config *config, const struct address *address)
 	return VOTE_NODES_MAX;
 }
 
-/* Receiving. */
+/* The functions below handle received packets. */
 
 static void
 count_gateways(struct quorumd *quorumd)
@@ -226,7 +226,7 @@ ether_ready(void *context)
 	quorumd->probing.received(quorumd);
 }
 
-/* Opening the sockets. */
+/* The functions below open the sockets. */
 
 static bool
 watch(struct quorumd *quorumd, int fd, void (*ready)(void *context))
@@ -352,7 +352,7 @@ probing_foreign(const struct quorumd *quorumd, struct moment now)
 	return foreign;
 }
 
-/* Sending. */
+/* The functions below send pings and messages. */
 
 static void
 ping_gateways(struct quorumd *quorumd, struct moment now)

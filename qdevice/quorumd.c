@@ -76,9 +76,9 @@ log_vote(const struct quorumd *quorumd, const struct vote_facts *facts,
 }
 
 /*
- * Returns true if half of the present view could continue alone later: this
- * device has seen the view active, has not given up the vote since, and all
- * members have answered recently.
+ * Returns true if half of the keepers' present membership (view) could continue
+ * alone later: this device has seen the keepers working in that view, has not
+ * given up the vote since, and all members have answered recently.
  */
 static bool
 knows_view(const struct quorumd *quorumd, const struct vote_facts *facts)
@@ -213,8 +213,9 @@ query_keeper(struct quorumd *quorumd, struct moment now)
 }
 
 /*
- * Records for each node whether an administrator may confirm that it is off,
- * and the ring and view for which such a confirmation would be valid.
+ * Records for each node whether an administrator may confirm that it is off.
+ * Also records corosync's ring and the keepers' view (agreed membership),
+ * because such a confirmation is valid only while both are unchanged.
  */
 static void
 note_occasion(struct quorumd *quorumd, const struct vote_facts *facts)
@@ -583,7 +584,7 @@ keeper_worker_ready(void *context)
 	update_vote(quorumd, now);
 }
 
-/* Timers. */
+/* The functions below run from the daemon's timer. */
 
 static void
 watch_workers(struct quorumd *quorumd, struct moment now)

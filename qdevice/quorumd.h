@@ -25,7 +25,7 @@
 struct quorumd;
 struct why;
 
-/* Pings and messages. */
+/* The state of the pings, and of the messages to the other quorum devices. */
 struct probing {
 	void (*received)(struct quorumd *quorumd);
 	bool is_open;
@@ -36,11 +36,15 @@ struct probing {
 	struct device_worker_key key;
 	uint64_t counter;
 	struct gateway gateways[SETTING_GATEWAYS_MAX];
-	/* mac has the gateway's hardware address, learned by ARP. */
+	/*
+	 * True if the member `mac` holds the gateway's hardware address,
+	 * learned by ARP.
+	 */
 	bool has_mac;
 	uint8_t mac[ETHER_MAC];
 	struct moment mac_asked;
-	struct mac_watch mac_watch; /* of the other nodes */
+	/* The hardware addresses that have answered ARP for the other nodes. */
+	struct mac_watch mac_watch;
 	struct repeat_log foreign_answers;
 	uint16_t ping; /* number of the last ping to the nodes */
 	struct moment pinged, asked, sent;
@@ -89,8 +93,10 @@ struct quorumd {
  * other nodes must be informed at once. */
 bool quorumd_update_vote(struct quorumd *quorumd, struct moment now);
 
-/* Must be called when corosync has formed another ring. seq 0: corosync has
- * ended. */
+/*
+ * Must be called when corosync has formed another ring, and with ring.seq 0
+ * when corosync has ended.
+ */
 void quorumd_on_ring(struct quorumd *quorumd, struct ring ring,
     const uint32_t *members, unsigned nmembers, struct moment now);
 

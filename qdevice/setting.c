@@ -17,7 +17,8 @@
 
 struct quorum_params {
 	const char *address; /* of the gateways, separated by blanks */
-	unsigned needed;     /* 0: more than half */
+	/* How many gateways must answer; 0: more than half. */
+	unsigned needed;
 	unsigned interval_ms;
 	unsigned tries_up, tries_down;
 	const char *interface;

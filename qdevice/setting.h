@@ -28,7 +28,10 @@ struct setting {
 	char interface[CONFIG_VALUE_MAX]; /* "": the routing table decides */
 	uint16_t port;
 	enum setting_relay relay;
-	/* Only messages count as signs of life, not pings and ARP. */
+	/*
+	 * If true, only authenticated messages count as signs of life, not
+	 * replies to pings and ARP.
+	 */
 	bool only_signed;
 	int64_t decision_ms;
 	char key_file[CONFIG_VALUE_MAX];

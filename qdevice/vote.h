@@ -31,7 +31,11 @@
  * later record, then the one with the primary, then the one with the lower id.
  */
 struct vote_rank {
-	uint64_t view, seq; /* of the keepers' record */
+	/*
+	 * The version of the keepers' replicated record: the number of the view
+	 * in which it was written, and its sequence number.
+	 */
+	uint64_t view, seq;
 	bool has_primary;
 	uint32_t node; /* 0: unknown, lower than all others */
 };
@@ -40,7 +44,11 @@ struct vote_rank {
  */
 struct vote_keeper_state {
 	bool is_known; /* the keeper answered, about the present ring */
-	uint64_t view; /* the last installed view; 0: none */
+	/*
+	 * The number of the last view (agreed membership of the keepers) that
+	 * the keeper has stored; 0: none.
+	 */
+	uint64_t view;
 	uint32_t members;
 	/*
 	 * The number of the view's members, including those no longer in
@@ -49,13 +57,13 @@ struct vote_keeper_state {
 	unsigned nmembers;
 	/* All members are known to have installed the view. */
 	bool is_complete;
-	/* The view is active on the keeper, in the present ring. */
+	/* The keeper is working in that view, with corosync's present ring. */
 	bool is_active;
 	/*
-	 * heard: of the times at which each missing member last acknowledged
-	 * this node's lease while the view was active, the earliest. sent: the
-	 * latest time at which this node can have acknowledged a lease of any
-	 * missing node.
+	 * For each missing member, take the time at which it last acknowledged
+	 * this node's lease while the view was active; `heard` is the earliest
+	 * of these times. `sent` is the latest time at which this node can have
+	 * acknowledged a lease of any missing node.
 	 */
 	struct moment heard, sent;
 	int64_t lease_ms;
@@ -94,8 +102,8 @@ struct vote_report {
 
 /*
  * An administrator's confirmation that these missing nodes are off, and were
- * off before they can have acted alone. It counts only while the ring, the view
- * and the turn are those for which it was given.
+ * off before they can have acted alone. It counts only until corosync's ring,
+ * the keepers' view (agreed membership) or the counter vote_state.turn changes.
  */
 struct vote_off {
 	uint32_t nodes;
@@ -124,17 +132,23 @@ struct vote_facts {
 	uint32_t hears;
 	/*
 	 * The missing nodes that have announced, since they left the ring, that
-	 * they give up the vote in this view or a later one.
+	 * they give up the vote for the keepers' last view (agreed membership)
+	 * or a later one.
 	 */
 	uint32_t yielded;
 	struct vote_off off;
-	/* Ranks of the missing nodes, from their messages. */
+	/*
+	 * For each missing node, the rank that decides which half of the nodes
+	 * continues, from its messages.
+	 */
 	struct vote_rank ranks[VOTE_NODES_MAX];
 	struct vote_report reports[VOTE_NODES_MAX]; /* of the other members */
 };
 
-/* Up to VOTE_LATCHED: why the device votes for the partition. The rest: why it
- * does not. */
+/*
+ * The values up to VOTE_LATCHED say why the device votes for the partition; the
+ * others say why it does not.
+ */
 enum vote_reason {
 	VOTE_MOST_NODES,
 	VOTE_MOST_OF_VIEW,

@@ -14,8 +14,8 @@
 struct why;
 
 enum worker_starter_kind {
-	WORKER_STARTER_DEVICE, /* device_worker.h */
-	WORKER_STARTER_KEEPER, /* keeper_worker.h */
+	WORKER_STARTER_DEVICE, /* the worker that talks to corosync */
+	WORKER_STARTER_KEEPER, /* the worker that queries the keeper */
 	WORKER_STARTER_KINDS,
 };
 

@@ -25,8 +25,8 @@ enum task_status {
 static char answer_text[ANSWER_TEXT_MAX];
 
 /*
- * Returns the node to be fenced: the option plug, or else nodename, which
- * Pacemaker passes.
+ * Returns the node to be fenced: the option "plug", or else the option
+ * "nodename", which Pacemaker passes.
  */
 static const char *
 target_of(const struct options *options)
@@ -78,8 +78,8 @@ print_wait_reason(const struct options *options, const struct why *why)
 }
 
 /*
- * Handles the actions off and reboot. With mode=gate, only checks whether
- * fencing is allowed. Always sets why.
+ * Handles the actions "off" and "reboot". With mode=gate, only checks whether
+ * fencing is allowed. Sets *why even on success.
  */
 static enum task_status
 task_fence(const struct options *options, struct why *why)
@@ -186,7 +186,10 @@ task_status(const struct options *options, struct why *why)
 	return TASK_FAILED;
 }
 
-/* Prints a line "NAME,ID" for each node, with_status also ",ON" or ",OFF". */
+/*
+ * Prints a line "NAME,ID" for each node. If with_status is set, each line ends
+ * in ",ON" or ",OFF".
+ */
 static enum task_status
 task_list(const struct options *options, int with_status, struct why *why)
 {

@@ -136,7 +136,7 @@ find_name(const char *name, size_t n)
 		if (strlen(options_rows[i].name) == n &&
 		    strncmp(options_rows[i].name, name, n) == 0)
 			return &options_rows[i];
-	/* Alternative names in the FenceAgentAPI. */
+	/* The FenceAgentAPI has alternative names for some options. */
 	if (n == 4 && strncmp(name, "port", n) == 0)
 		return find_name("plug", n);
 	if (n == 6 && strncmp(name, "option", n) == 0)
@@ -144,7 +144,7 @@ find_name(const char *name, size_t n)
 	return NULL;
 }
 
-/* On stdin, a flag has a value such as "0" or "yes". */
+/* Converts a flag's value on stdin, such as "yes" or "0", to "1" or "". */
 static const char *
 truth_of(const char *value)
 {
@@ -341,8 +341,10 @@ print_row(const struct option_row *row, FILE *out)
 	    row->brief);
 }
 
-/* Omits nodename, which Pacemaker passes and which is not a parameter of the
- * device. */
+/*
+ * Returns false for the option "nodename", which Pacemaker passes and which is
+ * not a parameter of the fence device.
+ */
 static bool
 is_shown(const struct option_row *row)
 {

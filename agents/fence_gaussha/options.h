@@ -26,7 +26,7 @@ enum option_kind {
 };
 
 struct option_row {
-	const char *name; /* of the parameter on stdin */
+	const char *name; /* the option's name on stdin */
 	const char *flag; /* such as "--plug"; usually "--" and the name */
 	char letter;
 	enum option_kind kind;
@@ -50,7 +50,10 @@ struct options {
 	char timeout[OPTIONS_VALUE_MAX];
 	char delay[OPTIONS_VALUE_MAX];
 	char separator[OPTIONS_VALUE_MAX];
-	/* The flags verbose, version and help are "1" if set, and "" if not. */
+	/*
+	 * The members verbose, version and help are "1" if that flag was given,
+	 * and "" if not.
+	 */
 	char verbose[OPTIONS_VALUE_MAX];
 	char version[OPTIONS_VALUE_MAX];
 	char help[OPTIONS_VALUE_MAX];
@@ -63,7 +66,7 @@ extern const struct option_row options_rows[OPTIONS_COUNT];
 bool options_read(
     int argc, char **argv, FILE *in, struct options *ret, struct why *why);
 
-/* Checks choices and numbers. */
+/* Returns false if an option has an invalid choice or number. */
 bool options_check(const struct options *options, struct why *why);
 
 /*

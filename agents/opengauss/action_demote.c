@@ -38,8 +38,10 @@ is_demoted(const struct agent_facts *facts)
 	       facts->server.role == ROLE_CASCADE_STANDBY;
 }
 
-/* Counts a restart in place: Pacemaker demotes a dead primary before it
- * promotes it again. */
+/*
+ * Counts a restart of the primary on this node. The demote action does so
+ * because Pacemaker demotes a dead primary before it promotes it again.
+ */
 static void
 count_restart(const struct agent_observer *observer, struct agent_facts *facts)
 {
@@ -164,7 +166,8 @@ action_demote(const void *params, const struct call *call, struct why *why)
 	if (is_demoted(&facts)) {
 		/*
 		 * Tell the keeper that the standby keeps running after all,
-		 * unless a build runs, which will stop the server.
+		 * unless a "gs_ctl build" is in progress, which will stop the
+		 * server.
 		 */
 		if (facts.build != BUILD_RUNNING)
 			keeper_stay(&observer, call->deadline);

@@ -130,9 +130,9 @@ lacks_death_report(const struct agent_facts *facts)
 }
 
 /*
- * Returns true if a rebuild waits for the keepers to change their record or to
- * observe the server. The monitor waits briefly for that, instead of reporting
- * a degraded result.
+ * Returns true if a rebuild waits until the keepers have observed the server,
+ * or have recorded that no commit depends on its data. The monitor waits
+ * briefly for that, instead of reporting a degraded result.
  */
 static bool
 lacks_rebuild_permission(const struct agent_facts *facts)
@@ -145,8 +145,9 @@ lacks_rebuild_permission(const struct agent_facts *facts)
 }
 
 /*
- * Collects the wanted role, the state of the disks and any other faults of the
- * node. A probe skips this, because it only checks what runs.
+ * Collects the role that the standby should have, the state of the disks and
+ * any other faults of the node. Pacemaker's probe skips this, because it only
+ * checks whether the server runs.
  */
 static void
 examine_node(struct agent_observer *observer, const struct call *call,
@@ -334,10 +335,10 @@ monitor_remains(struct agent_observer *observer, enum ocf_status open_status,
 }
 
 /*
- * Monitors the instance while the repairer is in the middle of a step. The
- * server may stop or start and the directory may be missing, so its health is
- * not judged. The instance is still registered, so that the keeper knows that
- * monitors run.
+ * Monitors the instance while the background repair process (repairer.h) is in
+ * the middle of a step. The server may stop or start and the directory may be
+ * missing, so its health is not judged. The instance is still registered, so
+ * that the keeper knows that monitors run.
  */
 static enum ocf_status
 monitor_during_step(const struct opengauss_params *params,

@@ -44,7 +44,8 @@ struct promotion {
 	struct moment until;      /* the attempt is given up at this time */
 	struct moment replied_at;
 	struct failover failover;
-	bool asked; /* a grant was requested from the keeper */
+	/* The keeper was asked for permission to promote. */
+	bool asked;
 	/* The server's failover has begun, with the keeper's permission. */
 	bool begun;
 	/*
@@ -93,9 +94,9 @@ check_progress(struct promotion *promotion, struct why *why)
 		return STEP_BACK;
 	}
 	/*
-	 * Do not query the server before the failover has begun, while it is
-	 * known to be under way, or once the keeper has seen the server as a
-	 * primary, which ends ANSWER_GRANTED.
+	 * The server need not be queried in three cases: the failover has not
+	 * begun, it is known to be under way, or the keeper has already seen
+	 * the server as a primary and so no longer replies ANSWER_GRANTED.
 	 */
 	if (!promotion->begun || is_new ||
 	    promotion->answer.kind != ANSWER_GRANTED)
@@ -124,8 +125,10 @@ resume_writes(const struct instance *instance)
 		    "The database may be read-only at first: %s", why.text);
 }
 
-/* Begins the failover, once for each grant, unless the instance is a primary
- * already. */
+/*
+ * Uses the keeper's permission to promote: begins the server's failover, once
+ * for each permission, unless the instance is a primary already.
+ */
 static enum promote_step
 use_grant(struct promotion *promotion, struct why *why)
 {
@@ -302,8 +305,10 @@ has_begun(struct promotion *promotion, const struct call *call)
 	return false;
 }
 
-/* Undoes the attempt. Afterwards nothing on this node promotes the database,
- * and the keeper knows that. */
+/*
+ * Undoes a failed promotion. Afterwards nothing on this node promotes the
+ * database, and the keeper knows that.
+ */
 static void
 undo_promotion(struct promotion *promotion, const struct call *call)
 {

@@ -56,9 +56,9 @@ recall_launch(const struct agent_observer *observer, struct agent_facts *facts)
 }
 
 /*
- * Leaves the server's start to the repairer, which rebuilds the data first.
- * Does not wait for the rebuild, which may take hours, or for a primary to copy
- * from.
+ * Leaves the server's start to the background repair process (repairer.h),
+ * which rebuilds the data first. Does not wait for the rebuild, which may take
+ * hours, or for a primary to copy from.
  */
 static enum ocf_status
 start_by_rebuild(struct agent_observer *observer, struct agent_facts *facts,
@@ -240,12 +240,15 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 	if (status != OCF_SUCCESS)
 		return status;
 	observe_remember_user(&observer);
-	/* Register the instance before the start, so that the keeper sets a
-	 * score that prevents a premature promotion. */
+	/*
+	 * Register the instance with the keeper before the start, so that the
+	 * keeper sets a promotion score that prevents a premature promotion.
+	 */
 	observe_process(&observer, &facts);
 	/*
-	 * With release=true, leave a running database as it is: Pacemaker may
-	 * restart the resource only because that parameter has changed.
+	 * With release=true, which hands the database back to its
+	 * administrator, leave a running server as it is: Pacemaker may be
+	 * restarting the resource only because that parameter has changed.
 	 */
 	if (observer.params->release && facts.presence == PROCESS_RUNNING) {
 		observe_close(&observer);

@@ -26,7 +26,10 @@ action_reload_agent(
 	if (status != OCF_SUCCESS)
 		return status;
 	keeper_reload(&observer, call->deadline);
-	/* End the repairer, which still has the old parameters. */
+	/*
+	 * End the background repair process, which still has the old
+	 * parameters.
+	 */
 	(void)repairer_dismiss(call->instance, moment_now());
 	observe_database(&observer, call->deadline, &facts);
 	keeper_register(&observer, KEEPER_RELOAD, call->deadline, &facts);

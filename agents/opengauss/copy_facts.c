@@ -239,8 +239,9 @@ copy_facts_query_source(const struct agent_observer *observer,
 		unreadable->error = EACCES;
 	}
 	/*
-	 * Without the source's reply, an empty node does not know its
-	 * tablespaces, so its size counts as unknown.
+	 * A node without data learns the locations of the tablespaces only from
+	 * the source's reply. Without that reply, the size of the copy counts
+	 * as unknown.
 	 */
 	if (question.needs_size ||
 	    (!answer.is_source && facts->inspection.is_empty))

@@ -20,9 +20,9 @@ void copy_facts_observe(const struct agent_observer *observer,
     struct moment deadline, struct agent_facts *facts);
 
 /*
- * Queries the source's server for its tablespaces. If the source's size is
- * unknown, also queries the size, and looks for a file that the server cannot
- * read. This is a part of copy_facts_observe().
+ * Queries the server from which a rebuild would copy for its tablespaces. If
+ * the size of its data is unknown, also queries the size, and looks for a file
+ * that the server cannot read. This is a part of copy_facts_observe().
  */
 void copy_facts_query_source(const struct agent_observer *observer,
     struct moment deadline, struct agent_facts *facts);

@@ -24,8 +24,9 @@ struct copy_facts {
 	 */
 	struct copy_source source;
 	/*
-	 * The source has GaussHA 0.7.0 or earlier, or is in the other region.
-	 * Its server's reply to copy_facts_query_source() must then suffice.
+	 * The node to be copied cannot examine its files for this one, because
+	 * it has GaussHA 0.7.0 or earlier, or is in the other region. Its
+	 * server's reply to copy_facts_query_source() must then suffice.
 	 */
 	bool cannot_examine_source;
 	/* The size of the copy, without WAL; 0: unknown. */
@@ -88,7 +89,10 @@ bool decide_copy_fits_free_room(const struct copy_facts *facts);
  */
 bool decide_copy_fits_beside(const struct copy_facts *facts);
 
-/* Sets *ret_why to the obstacle and its remedy. */
+/*
+ * Sets *ret_why to the reason why the verdict forbids the copy, and to its
+ * remedy.
+ */
 void decide_copy_why(const struct copy_facts *facts, enum copy_verdict verdict,
     struct why *ret_why);
 

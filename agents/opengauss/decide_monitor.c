@@ -119,8 +119,10 @@ judge_silence(const struct agent_facts *facts, unsigned tries, struct why *why)
 		counts };
 }
 
-/* The server runs and rejects the agent's connection with a reason. That is not
- * a failure of the server. */
+/*
+ * Judges a server that runs, but rejects the agent's connection with an error
+ * message. That is not a failure of the server.
+ */
 static struct health
 judge_denial(const struct agent_facts *facts, struct why *why)
 {
@@ -346,8 +348,10 @@ decide_monitor_note(const struct agent_facts *facts, const struct why *reason,
 		    (int)sizeof(ret_note->obstacle) - 1, reason->text);
 }
 
-/* Maximum of a reason's hash, which saved_state.h must be able to store. The
- * hash is never 0, which means that there was no reason. */
+/*
+ * The largest hash of an exit reason; it must fit into the agent's state file
+ * (saved_state.h). The hash is never 0, which means that there was no reason.
+ */
 #define REASON_HASH_MAX 999999999
 
 static unsigned

@@ -29,8 +29,10 @@ struct health {
 	bool slow;
 };
 
-/* Returns true if the parameter cascades was changed, so that the standby must
- * become a cascade standby, or the other way round. */
+/*
+ * Returns true if the resource parameter "cascades" was changed, so that the
+ * standby must become a cascade standby, or the other way round.
+ */
 bool decide_monitor_has_wrong_role(const struct agent_facts *facts);
 
 /*
@@ -63,8 +65,11 @@ bool decide_monitor_must_be_restarted(const struct agent_facts *facts);
 unsigned decide_monitor_refresh_reason(
     unsigned last_hash, struct health *health, struct why *why);
 
-/* tries is the number of consecutive monitors without a reply after which the
- * server has failed. *ret_why is "" if the instance is healthy. */
+/*
+ * Returns the monitor's result. `tries` is the number of consecutive monitors
+ * without a reply after which the server has failed. *ret_why is "" if the
+ * instance is healthy.
+ */
 struct health decide_monitor(const struct agent_facts *facts, bool probe,
     unsigned tries, struct why *ret_why);
 
@@ -76,8 +81,9 @@ void decide_monitor_result(const struct agent_facts *facts, unsigned tries,
     uint16_t interval_s, struct request_monitor *ret_result);
 
 /*
- * Fills in the monitor's note for the keeper: the progress of a rebuild and, if
- * the server is not in service, the reason from decide_monitor().
+ * Fills in the status text that a monitor leaves for the keeper: the progress
+ * of a rebuild and, if the server is not in service, the reason from
+ * decide_monitor().
  */
 void decide_monitor_note(const struct agent_facts *facts,
     const struct why *reason, struct monitor_note *ret_note);

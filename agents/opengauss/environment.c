@@ -29,8 +29,10 @@ name_file(const char *resource, char *ret_name, size_t size)
 	       snprintf(ret_name, size, "%s.environment", resource) < (int)size;
 }
 
-/* Reads the file as the owner, because it may be a link or source other
- * files. */
+/*
+ * Reads a file with environment variables. It is read as the database's owner,
+ * because it may be a symbolic link or include other files.
+ */
 static bool
 read_file(const struct instance *instance, const char *path,
     struct server_environment *ret_environment, char ret_gausshome[PATH_MAX])

@@ -12,15 +12,16 @@ struct instance;
 struct agent_observer;
 
 /*
- * Sets the environment for the instance's programs. It comes from the file in
- * the parameter envfile; otherwise from the owner's ~/.bashrc, if that sets
- * GAUSSHOME to this installation; otherwise from the last server that ran.
+ * Sets the environment for the instance's programs. It comes from the file that
+ * the resource parameter "envfile" names; otherwise from the owner's ~/.bashrc,
+ * if that sets GAUSSHOME to this installation; otherwise from the last server
+ * that ran.
  */
 void environment_find(struct agent_observer *observer);
 
 /*
  * Stores the environment of the running server. A later start uses it if
- * neither envfile nor ~/.bashrc provides one.
+ * neither the parameter "envfile" nor ~/.bashrc provides one.
  */
 void environment_remember(const struct agent_observer *observer, pid_t server);
 

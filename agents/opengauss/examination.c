@@ -118,8 +118,8 @@ examination_run(struct agent_observer *observer, struct moment deadline,
 
 	defect_file_read(RUN_DIR, observer->resource, &file);
 	/*
-	 * If the disk is too slow for an examination, keep the last known
-	 * defect of the files.
+	 * If the disk is too slow for the server's files to be checked, keep
+	 * the defect that the last check found in them.
 	 */
 	if (runs && !examine_files(observer, facts, deadline, &file, &found) &&
 	    file.worst.kind != DEFECT_HOST)
@@ -147,8 +147,11 @@ examination_allows_start(const struct agent_observer *observer,
 {
 	struct defect defect;
 
-	/* A timeout allows the start. This check prevents writes below an empty
-	 * mount point, and a disk that hangs is still mounted. */
+	/*
+	 * If the check of the data's directories times out, allow the start.
+	 * The check only prevents writes below an empty mount point, and a disk
+	 * that hangs is still mounted.
+	 */
 	(void)requirements_examine_volumes(
 	    &observer->instance, share_of_time(deadline, FILES_MS), &defect);
 	if (defect.kind != DEFECT_NONE)

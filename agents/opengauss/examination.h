@@ -16,9 +16,9 @@ struct start_failure;
 struct why;
 
 /*
- * Examines the node; a monitor calls this after decide_sick(). If it finds a
- * defect, sets facts->start_defect and facts->fault unless they are set
- * already.
+ * Checks whether this node could serve as the primary, and start the server
+ * again. A monitor calls this after decide_sick(). If the check finds a defect,
+ * it sets facts->start_defect and facts->fault unless they are set already.
  */
 void examination_run(struct agent_observer *observer, struct moment deadline,
     struct agent_facts *facts);

@@ -34,7 +34,8 @@ struct memory {
 	 * progress, in seconds since boot.
 	 */
 	unsigned repair_s;
-	unsigned copied_kb; /* agent_facts.copy.kb at repair_s */
+	/* Progress of the copy at the time repair_s (agent_facts.copy.kb). */
+	unsigned copied_kb;
 	/*
 	 * When a stop action found that the server had died during its start,
 	 * in seconds since boot; 0: it did not.
@@ -54,19 +55,30 @@ struct memory {
 	 * process of the dead server has exited.
 	 */
 	bool start_deferred;
-	/* Builds since the standby last streamed. */
+	/*
+	 * The number of times that "gs_ctl build" has run since the standby
+	 * last streamed.
+	 */
 	unsigned builds;
-	/* The term of the primary from which the last build copied. */
+	/*
+	 * The term (a number that grows with each promotion) of the primary
+	 * from which the last build copied.
+	 */
 	unsigned built_term;
-	/* agent_facts.leader_id when the last build began. */
+	/*
+	 * Identifies the node of this region from which the last build copied:
+	 * the value of agent_facts.leader_id when that build began.
+	 */
 	unsigned built_leader;
 	unsigned built_s; /* end of the last build, in seconds since boot */
 	/*
-	 * If the rebuild waits for an administrator, the verdict on the data
-	 * that makes it wait (enum content); otherwise 0.
+	 * If the rebuild waits for an administrator because it might destroy
+	 * data, the classification of that data (enum content); otherwise 0.
 	 */
 	unsigned held;
-	/* data_origin.data_id of the data that is being repaired. */
+	/*
+	 * A hash that identifies the data under repair (data_origin.data_id).
+	 */
 	unsigned built_data;
 	/*
 	 * The agent has set the promotion score to -INFINITY because no keeper
@@ -140,8 +152,9 @@ struct repair_inspection {
 	 */
 	bool has_guest;
 	/*
-	 * The inspection is valid only for this term of the primary and this
-	 * task from the keeper.
+	 * The primary's term (its promotion number) and the administrator's
+	 * pending request (enum request_task) when these facts were collected.
+	 * The facts are outdated once either changes.
 	 */
 	uint64_t term;
 	uint8_t task;
@@ -150,7 +163,10 @@ struct repair_inspection {
 	char tablespaces[PATH_MAX];
 	/* The old data could not be renamed (REPAIR_DO_KEEP). */
 	bool is_immovable;
-	/* The copy could not begin (REPAIR_DO_COPY), or the node is fenced. */
+	/*
+	 * The copy could not begin (REPAIR_DO_COPY), or this node is marked as
+	 * fenced.
+	 */
 	bool has_failed;
 	/*
 	 * The reason for is_immovable or has_failed, or why a copy was ended.
@@ -173,19 +189,23 @@ struct agent_facts {
 	struct repair_inspection inspection;
 	enum build_progress build;
 	struct {
-		bool is_own; /* a build runs that this agent has begun */
-		pid_t pid;   /* of the build's gs_ctl */
+		/* A "gs_ctl build" that this agent has begun is running. */
+		bool is_own;
+		pid_t pid; /* of the build's gs_ctl */
 		/*
 		 * The build waits for the disk, or its progress cannot be
 		 * measured.
 		 */
 		bool is_busy;
-		unsigned kb; /* read and written so far */
+		unsigned kb; /* kB that the build has read and written so far */
 	} copy;
 
 	/* State of the database. */
 	bool answers;
-	/* The role that the standby should have, or ROLE_UNKNOWN. */
+	/*
+	 * Whether this node should be a standby or a cascade standby, or
+	 * ROLE_UNKNOWN.
+	 */
 	enum role wanted;
 	enum session_failure failure; /* why the server did not reply */
 	char refusal[256];            /* message of the server or of libpq */
@@ -196,7 +216,7 @@ struct agent_facts {
 	 * memory error, or "". */
 	char memory_error[160];
 	/*
-	 * fault describes a fault of the node, or is "". is_sick says that
+	 * `fault` describes a fault of the node, or is "". is_sick says that
 	 * another node should take over, because a restart would not help. Both
 	 * are set by decide_sick(), or after a failed start.
 	 */
@@ -227,7 +247,11 @@ struct agent_facts {
 	bool is_registered; /* the keeper has registered the instance */
 	struct why
 	    keeper_problem; /* a problem that the keeper reports, or "" */
-	struct answer_surroundings around; /* valid if is_registered */
+	/*
+	 * The keeper's information about the other nodes and this node's data;
+	 * valid if is_registered.
+	 */
+	struct answer_surroundings around;
 	/*
 	 * The keeper has decided that a primary which does not reply must not
 	 * be stopped (decide_stop.h).

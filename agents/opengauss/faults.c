@@ -378,9 +378,11 @@ run_probe(const struct agent_observer *observer, struct moment until,
 		return;
 	collect_reports(&child, observer->params->disk_warning, until, disk);
 	disk->is_new = disk->fault == DISK_HANGS;
-	/* Do not kill a child that hangs: as long as it has the lock, later
-	 * checks know that its write hangs. Any other child must be gone before
-	 * the next check, even on a busy host. */
+	/*
+	 * Do not kill a child whose write hangs: as long as it holds the lock
+	 * file, later disk checks know that the write is unfinished. Any other
+	 * child must be gone before the next check, even on a busy host.
+	 */
 	if (disk->is_new)
 		child_abandon(&child);
 	else if (!child_wait(&child, moment_after(moment_now(), HANGS_MS)))
@@ -410,8 +412,10 @@ faults_probe_disk(const struct agent_observer *observer, struct moment deadline,
 	int lock;
 
 	*ret_disk = (struct disk_facts){ .fault = DISK_SOUND };
-	/* The child inherits the lock, so no other check can start before it
-	 * exits. */
+	/*
+	 * The child inherits this lock, so no other disk check can start before
+	 * the child exits.
+	 */
 	lock = run_file_lock(observer->resource, "probe",
 	    moment_earlier(until, moment_after(now, OTHERS_MS)));
 	if (lock < 0) {

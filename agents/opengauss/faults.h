@@ -37,11 +37,11 @@ void faults_probe_disk(const struct agent_observer *observer,
 
 /*
  * Looks for a memory error of the host that may have affected the server, if
- * uce_detection is on, and sets facts->memory_error. An error in the kernel's
- * log counts until the next start of the server, because the new process uses
- * other pages. A crash report counts until the second start after the crash,
- * because the first one follows immediately, before an administrator can
- * examine the host.
+ * the resource parameter "uce_detection" is on, and sets facts->memory_error.
+ * An error in the kernel's log counts until the next start of the server,
+ * because the new process uses other pages. A crash report counts until the
+ * second start after the crash, because the first one follows immediately,
+ * before an administrator can examine the host.
  */
 void faults_find_memory_error(
     const struct agent_observer *observer, struct agent_facts *facts);
@@ -58,12 +58,17 @@ void faults_find_memory_error(
  * ends such a query itself, and the same query would fill the next node's disk.
  */
 
-/* Returns the number of consecutive monitors that found the disk full or a
- * write unfinished, including this one. before is the number without it. */
+/*
+ * Returns the number of consecutive monitors that found the disk full or a
+ * write unfinished, including this monitor. `before` is that number up to the
+ * previous monitor.
+ */
 unsigned decide_sick_times(const struct agent_facts *facts, unsigned before);
 
-/* Returns true if the node is sick. *ret_why is the fault, with the mount
- * point, or "". */
+/*
+ * Returns true if the node has a fault for which another node should take over.
+ * *ret_why describes the fault, with the mount point, or is "".
+ */
 bool decide_sick(
     const struct agent_facts *facts, unsigned tries, struct why *ret_why);
 

@@ -48,7 +48,10 @@ enum patience {
  */
 enum patience decide_patience(const struct memory *memory, unsigned tries);
 
-/* Calls decide_patience() with the state that the monitors have stored. */
+/*
+ * Returns how much time the server gets for its shutdown, from the state that
+ * the monitors have stored (decide_patience()).
+ */
 enum patience halt_patience(const struct agent_observer *observer);
 
 enum halt_until {

@@ -23,7 +23,10 @@
 
 /* Timeout of a request. The keeper normally replies within two milliseconds. */
 #define KEEPER_MS 2000
-/* The timeout instead, if the previous request timed out. */
+/*
+ * The shorter timeout that is used if the previous request to the keeper timed
+ * out.
+ */
 #define LATE_MS  200
 #define SHARE    25 /* percentage of the time left */
 #define SCORE_MS 3000
@@ -139,15 +142,18 @@ fill_registration(const struct agent_observer *observer, bool must_refresh,
 		params->replication_access))
 		strcpy(of->replication_access, "nodes");
 	/*
-	 * If the parameter regions is too long, send an invalid value. An empty
-	 * one would let this region accept writes without regard to the other
-	 * region.
+	 * If the resource parameter "regions" is too long, send an invalid
+	 * value. An empty one would let this region accept writes without
+	 * regard to the other region.
 	 */
 	if (!params->release &&
 	    !copy_text(of->regions, sizeof(of->regions), params->regions))
 		strcpy(of->regions, "too-long");
 	fill_sync_targets(params, of);
-	/* An invalid connection string is ignored. */
+	/*
+	 * The parameter "metadatabase" is ignored if it is not a valid
+	 * connection string.
+	 */
 	if (params_metadatabase_fits(params, &why))
 		(void)copy_text(of->metadatabase, sizeof(of->metadatabase),
 		    params->metadatabase);
@@ -239,8 +245,10 @@ is_done(
 	return outcome == CLIENT_ANSWERED && answer->kind == ANSWER_DONE;
 }
 
-/* Records that the agent has overwritten the score, because the keeper must set
- * it again when it is back. */
+/*
+ * Records that the agent has overwritten the promotion score, because the
+ * keeper must set the score again when it is back.
+ */
 static void
 remember_score(const char *resource, bool withdrawn)
 {
@@ -251,8 +259,10 @@ remember_score(const char *resource, bool withdrawn)
 	saved_state_close(&file);
 }
 
-/* Sets the score to -INFINITY. If it were only deleted, a location constraint
- * alone could make Pacemaker promote this node. */
+/*
+ * Sets the promotion score to -INFINITY. If it were only deleted, a location
+ * constraint alone could make Pacemaker promote this node.
+ */
 static void
 withdraw_score(const char *resource, struct moment deadline)
 {
@@ -394,8 +404,8 @@ keeper_register(const struct agent_observer *observer,
 }
 
 /*
- * This short request precedes the registration, because collecting the data for
- * a registration takes time.
+ * Sends a short request of its own ahead of the instance's registration with
+ * the keeper, because collecting the data for a registration takes time.
  */
 void
 keeper_reload(const struct agent_observer *observer, struct moment deadline)

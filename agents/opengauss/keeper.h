@@ -23,11 +23,13 @@ struct agent_observer;
 /* How long the keeper may fail to reply before a promotion fails. */
 #define KEEPER_SILENCE_MS 5000
 
-/* The reason for a registration. */
+/* The reason why the agent registers the instance with the keeper. */
 enum keeper_occasion {
 	KEEPER_USUAL,
-	/* A start or a probe: Pacemaker may have lost the attributes of this
-	 * instance. */
+	/*
+	 * A start or a probe action, before which Pacemaker may have forgotten
+	 * the node attributes of this instance.
+	 */
 	KEEPER_FORGOTTEN,
 	/*
 	 * A reload-agent action, after which Pacemaker forgets for a moment
@@ -59,7 +61,8 @@ uint16_t keeper_monitor_interval_s(void);
 bool keeper_awaits_failover(const struct agent_observer *observer);
 
 /*
- * Returns whom the keeper's packet filter keeps away from the instance's ports.
+ * Returns who must be kept away from the server's ports by the keeper's packet
+ * filter: other local users, other hosts, or nobody.
  */
 enum server_closure keeper_closure(const struct agent_observer *observer);
 
@@ -96,9 +99,10 @@ void keeper_unregister(
     const struct agent_observer *observer, struct moment deadline);
 
 /*
- * Sends REQUEST_GRANT_ASK, REQUEST_GRANT_STATE or REQUEST_GRANT_OVER. The
- * request, and a grant that it asks for, expire at `until`. *why is set unless
- * the result is CLIENT_ANSWERED.
+ * Sends a request about the keeper's permission to promote: asks for the
+ * permission (REQUEST_GRANT_ASK), queries its state (REQUEST_GRANT_STATE), or
+ * gives it up (REQUEST_GRANT_OVER). The request, and a permission that it asks
+ * for, expire at `until`. *why is set unless the result is CLIENT_ANSWERED.
  */
 enum client_outcome keeper_grant(const struct agent_observer *observer,
     enum request_kind kind, struct moment until, struct answer *ret_answer,
@@ -117,7 +121,8 @@ enum role keeper_region_role(
     const struct agent_observer *observer, struct moment deadline);
 
 /*
- * Gets the source of a build from the keeper. Returns false if there is none.
+ * In a cluster with two regions, asks the keeper from which node a rebuild must
+ * copy. Returns false if there is no such node.
  */
 bool keeper_region_source(const struct agent_observer *observer,
     struct moment deadline, struct why *ret_source);

@@ -463,8 +463,8 @@ launch_switch_programs(
 }
 
 /*
- * Registers again, so that the keeper reads the port from postgresql.conf and
- * sets the rules of its packet filter.
+ * Registers the instance with the keeper again, so that the keeper reads the
+ * port from postgresql.conf and sets the rules of its packet filter.
  */
 static void
 request_rules(void *context)
@@ -478,9 +478,9 @@ request_rules(void *context)
 }
 
 /*
- * Describes the ports that the packet filter must close before the start. A
- * demote checks the filter only if the port has changed, because clients are
- * waiting.
+ * Describes the ports that the keeper's packet filter must protect before the
+ * server starts. A demote action (LAUNCH_HANDED) checks the filter only if the
+ * port has changed, because clients are waiting.
  */
 static struct server_ports
 describe_ports(struct agent_observer *observer, enum launch_until until,
@@ -569,9 +569,10 @@ attempt_start(struct agent_observer *observer, enum launch_until until,
 		(void)halt(observer, HALT_ENDED, deadline, NULL);
 	}
 	/*
-	 * Record this start as the agent's own (lone_run.h), but only if the
-	 * server is up or has failed. A server that has just been forked may
-	 * not have written its files yet.
+	 * Record that the agent made this start, so that it is not mistaken for
+	 * a start by hand (lone_run.h). Do so only if the server is up or has
+	 * failed: a server that has just been forked may not have written its
+	 * files yet.
 	 */
 	if (!params_are_lite(observer->params) && (!up || until == LAUNCH_UP))
 		(void)lone_run_check(
@@ -602,8 +603,8 @@ start_with_former_values(struct agent_observer *observer,
 }
 
 /*
- * Leaves the start to the repairer, because the dead server still holds the
- * shared memory and the lock of the data directory.
+ * Leaves the start to the background repair process (repairer.h), because the
+ * dead server still holds the shared memory and the lock of the data directory.
  */
 static void
 defer_start(const struct agent_observer *observer)
@@ -639,7 +640,8 @@ launch(struct agent_observer *observer, enum launch_until until,
 	 */
 	trial_start_update(observer, 0);
 	/*
-	 * A demote leaves queued changes to the next monitor, because clients
+	 * A demote action (LAUNCH_HANDED) leaves the changes that "gaussha set"
+	 * and "gaussha hba" have queued to the next monitor, because clients
 	 * are waiting.
 	 */
 	if (until != LAUNCH_HANDED)

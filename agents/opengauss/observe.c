@@ -25,8 +25,8 @@
 
 /*
  * Finds the user that runs the database. *ret_uid is 0 if the directory's owner
- * is to be used. Returns false and sets *why if the parameter is not an
- * existing user, or is root.
+ * is to be used. Returns false and sets *why if the resource parameter "user"
+ * names no existing user, or root.
  */
 static bool
 find_user(const struct opengauss_params *params, const char *resource,
@@ -101,11 +101,11 @@ observe_open(struct agent_observer *observer,
 }
 
 /*
- * Finds the directory and owner of an instance that cannot be opened. Uses
- * those of the last good run, because the present owner of the directory could
- * replace it by a link to another user's database. Without a last run, uses the
- * directory's owner, but never root, and only if a server runs there: the
- * parameter datadir may be wrong.
+ * Finds the directory and owner of an instance for which observe_open() has
+ * failed. Uses those of the last good run, because the present owner of the
+ * directory could replace it by a link to another user's database. Without a
+ * last run, uses the directory's owner, but never root, and only if a server
+ * runs there: the parameter "datadir" may be wrong.
  */
 static bool
 find_remains(const struct opengauss_params *params, const char *resource,
@@ -258,14 +258,17 @@ observe_process(struct agent_observer *observer, struct agent_facts *ret_facts)
 		find_lost_socket(&observer->instance, &ret_facts->lost_socket);
 	}
 	/*
-	 * Check the build before the data: once a build has ended, the data no
-	 * longer changes.
+	 * Check whether "gs_ctl build" runs before the data directory is
+	 * examined: once a build has ended, the data no longer changes.
 	 */
 	find_build(observer, ret_facts);
 	observe_origin(observer, ret_facts->presence, &ret_facts->origin);
 }
 
-/* Reuses the previous session; the server may have closed it since. */
+/*
+ * Queries the server over the previous session, which the server may have
+ * closed since.
+ */
 static bool
 query_open_session(struct agent_observer *observer, struct moment deadline,
     struct server_state *ret_server)

@@ -21,15 +21,15 @@ struct session;
 struct why;
 
 /*
- * The user that runs the database is the parameter user, or else the user of
- * the last good run. The owner of the data directory is used only if the
- * database has never run here, because later that owner could replace the
- * directory by a link to another user's database.
+ * The database runs as the user that the resource parameter "user" names, or
+ * else as the user of the last good run. The owner of the data directory is
+ * used only if the database has never run here, because later that owner could
+ * replace the directory by a link to another user's database.
  */
 
 /*
  * Stores which user runs the database, so that the keeper learns of a change of
- * the parameter user.
+ * the resource parameter "user".
  */
 void observe_remember_user(const struct agent_observer *observer);
 

@@ -63,8 +63,9 @@ decide_origin_content(const struct agent_facts *facts)
 	if (content == CONTENT_UNSEEN && decide_origin_follows(facts))
 		return CONTENT_CONTAINED;
 	/*
-	 * CONTENT_STRANGER means that the data has never followed a primary
-	 * here. That is expected of a copy that this agent has just built.
+	 * CONTENT_STRANGER means that the data has never followed a primary of
+	 * this cluster. That is expected of a copy that this agent has just
+	 * built, so such a copy may be overwritten.
 	 */
 	if (content == CONTENT_STRANGER && facts->memory.builds > 0)
 		content = CONTENT_UNACKNOWLEDGED;
@@ -81,8 +82,9 @@ decide_origin_content(const struct agent_facts *facts)
 	    !decide_origin_follows(facts))
 		return (enum content)facts->memory.held;
 	/*
-	 * Ignore was_async after a build by this agent, because the build may
-	 * have copied that marker from the source node.
+	 * Ignore the marker that the server ran without a synchronous standby
+	 * (was_async) after a build by this agent, because the build may have
+	 * copied it from the source node.
 	 */
 	if (facts->origin.was_async && content == CONTENT_UNACKNOWLEDGED &&
 	    facts->memory.builds == 0)

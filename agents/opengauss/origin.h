@@ -13,7 +13,10 @@
 
 struct agent_facts;
 
-/* What the data directory shows; observe_origin() reads it. */
+/*
+ * What the data directory reveals about the origin of its data;
+ * observe_origin() reads it.
+ */
 struct data_origin {
 	/*
 	 * A hash that changes when other data is moved, copied or mounted into
@@ -43,8 +46,9 @@ struct data_origin {
 bool origin_forbids_start(const struct data_origin *origin);
 
 /*
- * Returns what is known about the data, as the input of decide_overwrite(). It
- * combines the origin with the keeper's verdict from decide_content().
+ * Classifies this node's data by what would be lost with it, as the input of
+ * decide_overwrite(). Combines facts->origin with the keeper's own
+ * classification (decide_content()).
  */
 enum content decide_origin_content(const struct agent_facts *facts);
 
@@ -60,7 +64,10 @@ bool decide_origin_follows(const struct agent_facts *facts);
  */
 bool decide_origin_is_replicated(const struct agent_facts *facts);
 
-/* Returns true if the WAL has a term that this cluster never granted. */
+/*
+ * Returns true if the WAL has a term (a promotion number) that this cluster
+ * never gave to a primary.
+ */
 bool decide_origin_is_foreign(const struct agent_facts *facts);
 
 /* The WAL that a rebuild destroys although no other node may have it. */

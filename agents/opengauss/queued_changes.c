@@ -20,9 +20,10 @@
 #define SHARE        30 /* percentage of the time left */
 
 /*
- * Prepares the run of gaussha. Returns false if nothing is queued, or if an
- * earlier run is still going: its input file is also its lock. After true, the
- * caller closes ret_run->input_fd.
+ * Prepares the call of the program gaussha that applies the queued changes.
+ * Returns false if nothing is queued, or if an earlier call is still running:
+ * its input file is also its lock. After true, the caller closes
+ * ret_run->input_fd.
  */
 static bool
 prepare_run(const char *resource, struct moment deadline, struct run *ret_run)

@@ -13,12 +13,14 @@
 #include "lib/moment.h"
 
 /*
- * Applies the changes that gaussha set and gaussha hba have queued for this
- * node, before a start, and waits for the result.
+ * Applies the changes that "gaussha set" and "gaussha hba" have queued for this
+ * node, and waits for the result. Called before the server is started.
  */
 void queued_changes_apply(const char *resource, struct moment deadline);
 
-/* Applies the queued changes to a running server, in the background. */
+/*
+ * Like queued_changes_apply(), but for a running server, and in the background.
+ */
 void queued_changes_start(const char *resource, struct moment deadline);
 
 #endif

@@ -44,9 +44,9 @@ struct former {
 };
 
 /*
- * Suffixes of the file with the original settings. After they were restored,
- * the file is renamed to RESTORED instead of deleted, because Pacemaker may
- * repeat a stop.
+ * Suffixes of the file with the original settings. After the settings were
+ * restored, the file gets the suffix RESTORED instead of being deleted, because
+ * Pacemaker may repeat a stop.
  */
 #define BEFORE   "settings-before"
 #define RESTORED "settings-restored"

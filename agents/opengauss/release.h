@@ -14,9 +14,10 @@ struct agent_observer;
 struct opengauss_params;
 
 /*
- * Stores the parameter release for the stop action. Pacemaker passes a stop the
- * parameters of the last start or reload, and does not reload an instance whose
- * last action was a demote. In that case only the monitor sees the new value.
+ * Stores the value of the resource parameter "release" for the stop action.
+ * Pacemaker passes a stop the parameters of the last start or reload, and does
+ * not reload an instance whose last action was a demote. In that case only the
+ * monitor sees the new value.
  */
 void release_store_param(
     const struct opengauss_params *params, const char *resource);

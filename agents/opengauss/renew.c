@@ -190,8 +190,9 @@ store_as_last_run(const struct opengauss_params *params, const char *resource,
 	if (error == 0)
 		error = last_run_replace_file(resource, "pg_hba.conf", hba);
 	/*
-	 * Write the record of the last run after the two configuration files,
-	 * because its existence implies that they are stored.
+	 * Write the record of the last run (last_run_write()) after the two
+	 * configuration files, because its existence implies that they are
+	 * stored.
 	 */
 	if (error == 0)
 		error = last_run_write(resource, &last);

@@ -67,8 +67,8 @@ has_space_for_copy(const struct copy_facts *copy, struct why *why)
 }
 
 /*
- * Sets the node attribute from which "gaussha restore" learns where the old
- * data was kept.
+ * Sets the node attribute from which "gaussha restore" learns the new name of
+ * the old data directory, or why it could not be renamed.
  */
 static void
 publish_kept_copy(const struct agent_observer *observer, const char *prefix,
@@ -121,9 +121,9 @@ renew_directory(const struct agent_observer *observer, const char *path,
 }
 
 /*
- * Keeps data from before the last restore, which is never started: renames the
- * data directory and creates a new one. Returns false and sets *why if either
- * is impossible.
+ * Sets aside data from before the last restore, on which no server may be
+ * started: renames the data directory and creates a new one. Returns false and
+ * sets *why if either is impossible.
  */
 static bool
 keep_superseded_data(const struct agent_observer *observer,
@@ -155,8 +155,8 @@ keep_superseded_data(const struct agent_observer *observer,
 }
 
 /*
- * Like keep_superseded_data(), but for any other data, and stops the server
- * first.
+ * Stops the server, renames its data directory and creates a new one. For data
+ * from before a restore, keep_superseded_data() is used instead.
  */
 static bool
 stop_and_keep_data(struct agent_observer *observer,
@@ -226,7 +226,8 @@ enum region_name {
 	 * under another name.
 	 */
 	REGION_NAME_NEEDS_FULL_BUILD,
-	REGION_NAME_UNKNOWN, /* the reason was logged */
+	/* The source's name is unknown; the reason was logged. */
+	REGION_NAME_UNKNOWN,
 };
 
 /*
@@ -502,8 +503,9 @@ begin_data_copy(struct agent_observer *observer,
 }
 
 /*
- * Ends a failed or stalled copy, and reports the reason. A server that runs
- * after the copy was started by hand, so it is left running and judged again.
+ * Ends a "gs_ctl build" that has failed or stalled, and reports the reason. If
+ * a server runs afterwards, it was started by hand, so it is left running, and
+ * the need for a rebuild is decided again.
  */
 static void
 end_data_copy(struct agent_observer *observer, struct agent_facts *facts,
@@ -540,7 +542,10 @@ repair_finish_directory(const struct agent_observer *observer)
 		log_warning("%s", why.text);
 }
 
-/* Renames the data and creates a new directory. */
+/*
+ * Preserves data that a rebuild must not overwrite: renames the data directory
+ * and creates a new one.
+ */
 static bool
 make_kept_copy(struct agent_observer *observer, const struct agent_facts *facts,
     struct moment deadline, struct why *why)
@@ -564,10 +569,10 @@ has_guest_data(const struct instance *instance, struct moment deadline)
 }
 
 /*
- * If an ordered rebuild is not permitted, sends the reason to the keeper, for
- * gaussha rebuild to print. The order is dropped if an administrator must
- * repair something first, because a rebuild after that repair would come as a
- * surprise.
+ * If a rebuild that an administrator has ordered is not permitted, sends the
+ * reason to the keeper, for "gaussha rebuild" to print. The order is dropped if
+ * an administrator must repair something first, because a rebuild after that
+ * repair would come as a surprise.
  */
 static void
 answer_order(

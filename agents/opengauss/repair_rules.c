@@ -54,8 +54,8 @@ is_rebuild_needed(const struct agent_facts *facts)
 }
 
 /*
- * Returns the policy that applies now. An administrator's order overrides the
- * parameter rebuild, and so does a restore.
+ * Returns the rebuild policy that applies now. An administrator's order
+ * overrides the resource parameter "rebuild", and so does a restore.
  */
 static enum rebuild_policy
 policy_in_force(const struct agent_facts *facts)
@@ -89,8 +89,9 @@ decide_repair_tries(const struct agent_facts *facts)
 }
 
 /*
- * Returns first_s, doubled with each further try. From try number REBUILDS_MAX
- * on, later_s is doubled instead.
+ * Returns a time that grows with the number of failed builds: first_s, doubled
+ * with each further try. From try number REBUILDS_MAX on, later_s is doubled
+ * instead.
  */
 static unsigned
 seconds_for_try(unsigned tries, unsigned first_s, unsigned later_s)
@@ -127,9 +128,12 @@ obstacle_on_node(const struct agent_facts *facts)
 	return is_too_soon_to_rebuild(facts) ? OBSTACLE_PAUSE : OBSTACLE_NONE;
 }
 
-/* gs_ctl copies from the first primary that it finds. If there are two, that
- * may be the wrong one; a primary with an older term than this standby's is
- * certainly wrong. */
+/*
+ * Returns why the cluster's present state prevents a rebuild. gs_ctl copies
+ * from the first primary that it finds. If there are two, that may be the wrong
+ * one; a primary with an older term (promotion number) than this standby's is
+ * certainly wrong.
+ */
 static enum repair_obstacle
 obstacle_in_cluster(const struct agent_facts *facts)
 {
@@ -171,8 +175,9 @@ decide_repair_copy(const struct agent_facts *facts)
 }
 
 /*
- * Returns true if the inspection is still valid. After a new primary or a new
- * order, the source may be another node.
+ * Returns true if the facts collected for the rebuild (facts->inspection) are
+ * still valid. After a promotion or a new order of an administrator, the
+ * rebuild may copy from another node.
  */
 static bool
 is_inspected(const struct agent_facts *facts)
@@ -241,8 +246,9 @@ decide_repair_obstacle(const struct agent_facts *facts)
 	if (obstacle == OBSTACLE_NONE)
 		obstacle = obstacle_in_cluster(facts);
 	/*
-	 * Only an administrator can end the wait for rebuild=keep, so report it
-	 * even while the keepers' record forbids the rebuild too.
+	 * If rebuild=keep forbids the rebuild, only an administrator can end
+	 * the wait. So report that obstacle even while the keepers forbid the
+	 * rebuild too.
 	 */
 	if ((obstacle == OBSTACLE_NONE ||
 		(obstacle == OBSTACLE_COUNTED_ON &&
@@ -253,9 +259,10 @@ decide_repair_obstacle(const struct agent_facts *facts)
 }
 
 /*
- * Returns true if the data should be started instead of rebuilt. That includes
- * other data that an administrator has put in the place of a failed build; it
- * is started and then judged again.
+ * Returns true if the server should be started on its present data instead of
+ * being rebuilt. That includes other data that an administrator has put in the
+ * place of a failed build; whether that data needs a rebuild is decided after
+ * the start.
  */
 static bool
 is_data_startable(const struct agent_facts *facts)
@@ -387,8 +394,9 @@ decide_repair_is_wanted(const struct agent_facts *facts)
 }
 
 /*
- * An incremental build cannot fill an empty directory, and would not remove a
- * foreign term or damage from existing data.
+ * Returns true if a full build is needed. An incremental build cannot fill an
+ * empty directory, and would remove neither damage nor the WAL of a primary
+ * that this cluster never promoted.
  */
 bool
 decide_repair_copies_all(const struct agent_facts *facts)
@@ -473,8 +481,9 @@ decide_repair_why(const struct agent_facts *facts, struct why *ret_why)
 	enum repair_obstacle obstacle = decide_repair_obstacle(facts);
 
 	/*
-	 * A monitor does not inspect the source, so it repeats the result of
-	 * the repairer's last inspection.
+	 * A monitor does not check the node from which a rebuild would copy, so
+	 * it repeats the result of the last check by the background repair
+	 * process.
 	 */
 	if ((obstacle == OBSTACLE_NONE && !facts->inspection.has_failed) ||
 	    (obstacle == OBSTACLE_PAUSE &&

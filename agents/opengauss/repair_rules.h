@@ -66,18 +66,20 @@ enum repair_obstacle {
 	OBSTACLE_START_DEFECT,
 	OBSTACLE_NO_KEEPER,
 	/*
-	 * There is no primary, or only one with an older term than this
-	 * standby.
+	 * There is no primary, or only one that was promoted before the last
+	 * primary that this standby followed (it has an older term).
 	 */
 	OBSTACLE_NO_PRIMARY,
 	OBSTACLE_TWO_PRIMARIES,
 	/*
-	 * The keepers may still rely on this standby's data (decide_build()).
+	 * Acknowledged commits may still depend on this standby's data,
+	 * according to the keepers (decide_build()).
 	 */
 	OBSTACLE_COUNTED_ON,
 	OBSTACLE_UNEXAMINED,
 	OBSTACLE_DUMP,
-	OBSTACLE_COPY, /* decide_copy() forbids the copy */
+	/* decide_copy() forbids the copy, for example for lack of space. */
+	OBSTACLE_COPY,
 	/*
 	 * These two obstacles remain until an administrator runs gaussha
 	 * rebuild.
@@ -117,7 +119,10 @@ bool decide_repair_may_precede_start(const struct agent_facts *facts);
 /* Returns true if an incremental build would not repair the data. */
 bool decide_repair_copies_all(const struct agent_facts *facts);
 
-/* Returns the verdict of decide_copy() on facts->inspection. */
+/*
+ * Returns whether a copy from another node can succeed: the verdict of
+ * decide_copy() on facts->inspection.
+ */
 enum copy_verdict decide_repair_copy(const struct agent_facts *facts);
 
 /*
@@ -127,7 +132,10 @@ enum copy_verdict decide_repair_copy(const struct agent_facts *facts);
  */
 unsigned decide_repair_tries(const struct agent_facts *facts);
 
-/* Returns the policy of the parameter rebuild; REBUILD_NEVER with mode=lite. */
+/*
+ * Returns the policy that the resource parameter "rebuild" selects;
+ * REBUILD_NEVER with mode=lite.
+ */
 enum rebuild_policy decide_repair_policy(const struct opengauss_params *params);
 
 #endif

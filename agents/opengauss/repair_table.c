@@ -187,8 +187,8 @@ note_data_given_up(const struct agent_facts *facts, struct memory *memory)
 	memory->built_term = (unsigned)facts->around.primary_term;
 	memory->built_leader = facts->leader_id;
 	/*
-	 * Forget the data's id, because an administrator may move the renamed
-	 * data back.
+	 * Forget the hash that identifies the data under repair, because an
+	 * administrator may move the renamed data directory back.
 	 */
 	memory->built_data = 0;
 	memory->held = CONTENT_UNSEEN;

@@ -19,14 +19,19 @@ struct memory;
 enum repair_step {
 	REPAIR_IDLE,
 	REPAIR_STARTING, /* from any start until the server streams */
-	/* Until decide_repair_obstacle() finds no obstacle to the rebuild. */
+	/*
+	 * The rebuild waits until decide_repair_obstacle() finds no obstacle.
+	 */
 	REPAIR_WAITING,
 	/*
 	 * decide_copy() and decide_overwrite() judge whether the rebuild may
 	 * begin.
 	 */
 	REPAIR_CHECKING,
-	/* The check has refused the rebuild; a pause before the next check. */
+	/*
+	 * The rebuild was refused in REPAIR_CHECKING, and pauses before the
+	 * next check.
+	 */
 	REPAIR_REFUSED,
 	REPAIR_COPYING,
 };
@@ -58,11 +63,15 @@ enum repair_event {
 enum repair_action {
 	REPAIR_DO_NOTHING,
 	/*
-	 * Abort a dead server's core dump, and fill in struct
-	 * repair_inspection.
+	 * Abort a dead server's core dump, and collect the facts that decide
+	 * whether the rebuild may begin (struct repair_inspection).
 	 */
 	REPAIR_DO_INSPECT,
-	REPAIR_DO_KEEP, /* stop the server, and rename its data */
+	/*
+	 * Stop the server, and preserve its data by renaming the data
+	 * directory.
+	 */
+	REPAIR_DO_KEEP,
 	REPAIR_DO_COPY, /* begin gs_ctl build, which destroys the data */
 	REPAIR_DO_END_COPY,
 	REPAIR_DO_START,
@@ -79,8 +88,9 @@ struct repair_transition {
 const struct repair_transition *decide_repair(const struct agent_facts *facts);
 
 /*
- * Updates the saved state after the row's action has succeeded. facts are those
- * from which the row was chosen.
+ * Updates the saved state after the action of the transition `row` has
+ * succeeded. `facts` are those from which decide_repair() chose that
+ * transition.
  */
 void repair_note_transition(const struct repair_transition *row,
     const struct agent_facts *facts, struct memory *memory);
@@ -101,7 +111,10 @@ enum repair_interruption {
 	REPAIR_BY_LAUNCH,
 	/* The server's start is postponed until a dead server has exited. */
 	REPAIR_BY_DEFERRED_LAUNCH,
-	/* The action has found a build that began before it. */
+	/*
+	 * Pacemaker's action has found a "gs_ctl build" that was already
+	 * running.
+	 */
 	REPAIR_BY_FOUND_COPY,
 };
 
@@ -109,9 +122,9 @@ void repair_note_interruption(enum repair_interruption interruption,
     unsigned now_s, struct memory *memory);
 
 /*
- * Records a stop action, and remembers a crash at the start: Pacemaker reacts
- * to a crash with a stop and a start, which must not hide damaged data.
- * was_dead: the stop found no live server.
+ * Records a stop action, and remembers if the server crashed while it was
+ * starting: Pacemaker reacts to a crash with a stop and a start, which must not
+ * hide damaged data. was_dead is true if the stop found no live server.
  */
 void repair_note_stop(bool was_dead, unsigned now_s, struct memory *memory);
 

@@ -34,8 +34,9 @@
  */
 #define LATE_MONITOR_S 2
 /*
- * The repairer's lifetime after a start or demote. It is long, because the
- * first monitor may wait for a promotion, which may wait for the repair.
+ * The lifetime of a repair process that a start or demote action leaves behind.
+ * It is long, because the first monitor, which replaces that process, may wait
+ * for a promotion, which may wait for the repair.
  */
 #define FIRST_MONITOR_S 60
 /*
@@ -108,8 +109,9 @@ repairer_end(const struct call *call)
 }
 
 /*
- * Updates the note that the server may have run without standbys (lone_run.h).
- * An administrator may also have started the server after a failed build.
+ * Updates the marker file which says that the server may have acknowledged
+ * commits without a standby (lone_run.h). This also detects a server that an
+ * administrator has started after a failed build.
  */
 static void
 update_lone_run_note(
@@ -215,8 +217,8 @@ keep_costly_facts(const struct agent_facts *before, struct agent_facts *facts)
 
 /*
  * Observes the instance. The keeper is queried last, so that its permission for
- * a rebuild is fresh. While the server is only starting, this needs neither a
- * login nor a registration.
+ * a rebuild is fresh. While the server is only starting and no rebuild is due,
+ * this function neither logs in to the server nor registers with the keeper.
  */
 static bool
 observe_for_repair(struct agent_observer *observer, bool must_register,

@@ -19,8 +19,8 @@ struct agent_observer;
 struct call;
 
 /*
- * Ends the repairer process between two of its steps; a running gs_ctl build
- * continues. Returns false if a step still runs at the deadline.
+ * Ends the background repair process between two of its steps; a running
+ * "gs_ctl build" continues. Returns false if a step still runs at the deadline.
  */
 bool repairer_dismiss(const char *resource, struct moment deadline);
 

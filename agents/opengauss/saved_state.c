@@ -271,7 +271,10 @@ saved_state_keep_helper(struct saved_state_file *file, pid_t pid)
 	file->helper_begun = stat.began_ticks;
 }
 
-/* Compares the start time, because the pid may have been reused. */
+/*
+ * Returns true if the gs_ctl that was left in the background still exists.
+ * Compares its start time, because the pid may have been reused.
+ */
 static bool
 find_helper(const struct saved_state_file *file, struct proc_stat *ret_stat)
 {

@@ -57,7 +57,7 @@ struct monitor_result {
 	/* a standby that must become a cascade standby, or the other way
 	 * round */
 	bool misplaced;
-	unsigned reason_hash; /* see struct memory in facts.h */
+	unsigned reason_hash; /* hash of the exit reason, or 0 */
 };
 
 /* Updates the stored data with the results of a monitor. */
@@ -71,9 +71,9 @@ int saved_state_format(
     const struct saved_state_file *file, char *buf, size_t size);
 
 /*
- * Store the pid of a gs_ctl in the background, check whether it runs, and kill
- * it. A forgotten gs_ctl could start, promote or build the instance after it
- * was stopped.
+ * These three functions store the pid of a gs_ctl that runs in the background,
+ * check whether it still runs, and kill it. A forgotten gs_ctl could start,
+ * promote or build the instance after it was stopped.
  */
 void saved_state_keep_helper(struct saved_state_file *file, pid_t pid);
 bool saved_state_helper_runs(const struct saved_state_file *file);

@@ -29,7 +29,10 @@
 static struct untried list;
 static char conf[CONF_FILE_MAX];
 
-/* Locks and reads the list of untried changes. Returns the lock, or -1. */
+/*
+ * Locks and reads the list of those changes of "gaussha set" with which the
+ * server has not yet run successfully. Returns the lock's descriptor, or -1.
+ */
 static int
 open_list(const struct agent_observer *observer)
 {
@@ -67,8 +70,8 @@ read_conf(const struct agent_observer *observer)
 enum direction { UNDO, REDO };
 
 /*
- * Undoes or redoes the changes in postgresql.conf. A setting that has been
- * edited meanwhile keeps its value.
+ * Undoes or redoes the changes of "gaussha set" in postgresql.conf. A setting
+ * that has been edited meanwhile keeps its value.
  */
 static bool
 write_values(const struct agent_observer *observer, enum direction direction)

@@ -36,8 +36,10 @@ is_fresh(const struct memory *memory, unsigned now_s)
 	       now_s - memory->zone_read_s < fresh_s;
 }
 
-/* Reads the node attribute from Pacemaker; if that fails, uses the last known
- * value. */
+/*
+ * Reads the node attribute "zone" from Pacemaker; if that fails, uses the last
+ * known value.
+ */
 static void
 read_zone(const struct agent_observer *observer, const char *node,
     bool must_refresh, struct moment deadline, char ret_zone[REQUEST_NAME_MAX])

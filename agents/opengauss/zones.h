@@ -16,10 +16,11 @@ struct request_registration;
 struct why;
 
 /*
- * Fills in the registration's members about zones and cascades. Reading the
- * node attribute "zone" runs crm_attribute, so it is read only once a minute,
- * or if must_refresh is set. *ret_complaint is set if the parameter zones does
- * not list the node's zone.
+ * Fills in the members about zones and cascade standbys in the agent's
+ * registration with the keeper. Reading the node attribute "zone" runs
+ * crm_attribute, so it is read only once a minute, or if must_refresh is set.
+ * *ret_complaint is set if the resource parameter "zones" does not list the
+ * node's zone.
  */
 void zones_describe_node(const struct agent_observer *observer,
     const char *node, bool must_refresh, struct moment deadline,
@@ -28,14 +29,14 @@ void zones_describe_node(const struct agent_observer *observer,
 /*
  * Returns whether this node's database is a standby or a cascade standby. With
  * two regions the keeper decides, and the result is ROLE_UNKNOWN until it has
- * decided. Otherwise the parameter cascades decides.
+ * decided. Otherwise the resource parameter "cascades" decides.
  */
 enum role zones_node_role(
     const struct agent_observer *observer, struct moment deadline);
 
 /*
- * Like zones_node_role(), but falls back on the parameter cascades instead of
- * returning ROLE_UNKNOWN.
+ * Like zones_node_role(), but falls back on the resource parameter "cascades"
+ * instead of returning ROLE_UNKNOWN.
  */
 enum role zones_start_role(
     const struct agent_observer *observer, struct moment deadline);

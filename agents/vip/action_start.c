@@ -23,7 +23,10 @@
 #include "ocf/agent.h"
 #include "ocf/pacemaker.h"
 
-/* Pause between two rounds of probes while another machine has the address. */
+/*
+ * Pause between two rounds of ARP or neighbour probes while another machine has
+ * the address.
+ */
 #define AGAIN_MS 200
 /* How long the process that refuses late clients (client_reset.h) may take to
  * exit after it was killed. */

@@ -22,8 +22,8 @@
 
 enum {
 	/*
-	 * The longest wait for the address's lock; an announcement holds it
-	 * much less long.
+	 * The longest wait for the address's lock file. A process that
+	 * announces the address holds the lock for a much shorter time.
 	 */
 	LOCK_MS = 300,
 	/*
@@ -43,8 +43,10 @@ enum {
 	CHECKPOINT_SHARE = 50,
 };
 
-/* Resets all TCP connections of the address. warn: log a warning if the kernel
- * cannot do that. */
+/*
+ * Resets all TCP connections of the address. If the kernel cannot do that and
+ * `warn` is set, logs a warning.
+ */
 static void
 reset_connections(
     const struct target *target, struct moment deadline, bool warn)
@@ -157,8 +159,9 @@ reset_while_here(struct nlmsg_socket *netlink, const struct vip_facts *facts)
 }
 
 /*
- * Starts the process that refuses clients which still connect to the removed
- * address. If that fails, those clients only wait longer for their timeout.
+ * Starts the process that sends a TCP reset to clients which still connect to
+ * the removed address. If that fails, those clients only wait longer, until
+ * their timeout.
  */
 static void
 refuse_late_clients(

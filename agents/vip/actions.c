@@ -8,8 +8,10 @@
 #include "agents/vip/params.h"
 #include "ocf/agent.h"
 
-/* A probe reports the actual state, so contradictory parameters must not
- * prevent it from finding the address. */
+/*
+ * Pacemaker's probe must report the actual state, so contradictory parameters
+ * must not prevent it from finding the address.
+ */
 enum ocf_status
 action_monitor(const void *params, const struct call *call, struct why *why)
 {
@@ -52,8 +54,10 @@ judge_acquisition(struct vip_facts *facts, const struct vip_params *params,
 	return decide_acquire(facts);
 }
 
-/* Reports what start would report, except for conditions that may change until
- * then. */
+/*
+ * Reports the errors that the start action would report, except for conditions
+ * that may change before a start.
+ */
 enum ocf_status
 action_validate_all(
     const void *params, const struct call *call, struct why *why)
@@ -90,8 +94,10 @@ static const struct agent_action actions[] = {
 	    .timeout_s = 20,
 	    .interval_s = 10,
 	    .run = action_monitor },
-	/* Only checks the parameters, because reloadable ones are not used
-	 * before the next start. */
+	/*
+	 * This action only checks the parameters, because the reloadable ones
+	 * are not used before the next start.
+	 */
 	{ .name = "reload-agent", .timeout_s = 20, .run = action_validate_all },
 	{ .name = "validate-all", .timeout_s = 20, .run = action_validate_all },
 	{ .name = "meta-data", .timeout_s = 5 },

@@ -38,7 +38,8 @@ int background_start(const char *name, unsigned lifetime_s, int *const keep[],
 
 enum address_lock {
 	ADDRESS_LOCK_OURS,
-	ADDRESS_LOCK_BUSY,       /* another process held it until `until` */
+	/* Another process held the lock until the deadline. */
+	ADDRESS_LOCK_BUSY,
 	ADDRESS_LOCK_IMPOSSIBLE, /* no lock file can be created */
 };
 

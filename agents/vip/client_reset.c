@@ -32,7 +32,7 @@ enum { FIN = 0x01, SYN = 0x02, RST = 0x04, ACK = 0x10 };
 struct segment {
 	struct ip from, to;
 	const uint8_t *tcp;
-	size_t ntcp;   /* available bytes */
+	size_t ntcp;   /* bytes of the TCP part that were captured */
 	size_t length; /* original length: header and data */
 };
 
@@ -53,7 +53,10 @@ put_be(uint8_t *at, unsigned size, uint32_t value)
 		at[i] = (uint8_t)value;
 }
 
-/* Sets the TCP part: `length` bytes, of which `size` are available. */
+/*
+ * Records where the packet's TCP header and data are. They had `length` bytes,
+ * of which `size` were captured.
+ */
 static void
 set_text(struct segment *segment, const uint8_t *at, size_t size, size_t length)
 {
@@ -126,7 +129,10 @@ sequence_length(const struct segment *segment)
 	       !!(flags & FIN);
 }
 
-/* Completes a header that already has ports, numbers and flags. */
+/*
+ * Completes a TCP header that already has its ports, sequence numbers and
+ * flags.
+ */
 static void
 finish_tcp(const struct segment *segment, uint8_t *tcp)
 {
@@ -329,11 +335,14 @@ nudge_clients(const struct client_reset *reset, struct moment deadline)
 
 enum {
 	LIFETIME_MS = 3000,
-	LIFETIME_S = 4,    /* SIGALRM ends a child that hangs */
-	REGISTER_MS = 200, /* time to kill the previous process */
+	LIFETIME_S = 4, /* SIGALRM ends a child that hangs */
 	/*
-	 * Time between two packets that prompt a client; clients reply within
-	 * half a second.
+	 * Time allowed for killing the address's previous background process.
+	 */
+	REGISTER_MS = 200,
+	/*
+	 * Time between two packets that make a client reply; clients reply to
+	 * such packets within half a second.
 	 */
 	NUDGE_MS = 700,
 };
@@ -429,7 +438,10 @@ is_claim(const struct reset_listener *listener,
 	       ndisc_claims(&ndisc, &listener->link, frame->from, ip);
 }
 
-/* Returns true if another machine uses the address. */
+/*
+ * Reads the waiting ARP or neighbour discovery packets. Returns true if one
+ * shows that another machine uses the address.
+ */
 static bool
 receive_claim(struct reset_listener *listener, const struct ip *ip)
 {
@@ -441,7 +453,10 @@ receive_claim(struct reset_listener *listener, const struct ip *ip)
 	return false;
 }
 
-/* Answers one segment. Returns false when the process must stop. */
+/*
+ * Answers one TCP segment with a reset. Returns false when this background
+ * process must stop.
+ */
 static bool
 answer_segment(struct reset_listener *listener, struct nlmsg_socket *events,
     const struct ip *ip, struct moment end)

@@ -64,13 +64,16 @@ enum provocation {
 size_t client_reset_provoke(const struct tcp_connection *connection,
     enum provocation kind, uint8_t ret_bytes[TCP_RESET_BYTES_MAX]);
 
-/* Returns a socket for client_reset_nudge(), or -1 with errno. */
+/*
+ * Returns a raw socket for the packets that make clients reply
+ * (client_reset_nudge()), or -1 with errno.
+ */
 int client_reset_open_nudges(const struct link *link, const struct ip *ip);
 
 /*
- * Sends the packet that client_reset_provoke() builds to the client, using this
- * host's routing table. link is the interface for clients with link-local
- * addresses.
+ * Sends the client a packet that makes it reply (client_reset_provoke()), using
+ * this host's routing table. `link` is the interface for clients with
+ * link-local addresses.
  */
 void client_reset_nudge(int fd, const struct link *link,
     const struct tcp_connection *connection, enum provocation kind);

@@ -167,7 +167,10 @@ tentative(
 	return facts->holders[0].tentative ? &facts->holders[0] : NULL;
 }
 
-/* The order matters: functions after `absent` need at least one holder. */
+/*
+ * The checks of the address's health. The order matters: those after absent()
+ * assume that at least one interface has the address.
+ */
 static const struct {
 	const struct holder *(*culprit)(const struct vip_facts *facts,
 	    const struct address_location *location);
@@ -291,7 +294,10 @@ label_is_too_long(const struct target *target, const struct link *link)
 	       strlen(link->name) + 1 + strlen(target->iflabel) >= NIC_NAME_MAX;
 }
 
-/* The address may be added only if the probes get no answer. */
+/*
+ * The address may be added only if no machine answers the ARP or neighbour
+ * probes for it.
+ */
 static enum acquire_verdict
 judge_probe(const struct vip_facts *facts, const struct link *link)
 {

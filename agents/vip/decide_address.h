@@ -17,9 +17,14 @@ struct why;
 enum location_verdict {
 	LOCATION_FOUND,
 	LOCATION_NO_SUCH_NIC,
-	/* The parameter nic is not set, and no network contains the address. */
+	/*
+	 * The parameter "nic" is not set, and no network of this host contains
+	 * the address.
+	 */
 	LOCATION_NO_NETWORK,
-	/* The parameter nic is set, but no network there contains the address.
+	/*
+	 * The parameter "nic" is set, but no network on that interface contains
+	 * the address, so its prefix length is unknown.
 	 */
 	LOCATION_NO_PREFIX,
 };
@@ -30,9 +35,10 @@ struct address_location {
 };
 
 /*
- * Pure. Explicit parameters take priority. Otherwise the connected network that
+ * Decides on which interface the address belongs, and with which prefix length.
+ * Explicit parameters take priority. Otherwise the connected network that
  * contains the address is used: the longest prefix first, then an interface
- * with carrier, then the lower metric, like the kernel's routing.
+ * with carrier, then the lower metric, like the kernel's routing. Pure.
  */
 enum location_verdict decide_location(
     const struct vip_facts *facts, struct address_location *ret_location);
@@ -54,7 +60,10 @@ enum health_verdict {
 	HEALTH_TENTATIVE,
 };
 
-/* Pure. Returns the first problem in the order above. */
+/*
+ * Returns the address's first problem, in the order of enum health_verdict.
+ * Pure.
+ */
 enum health_verdict decide_health(const struct vip_facts *facts);
 
 /* Returns the monitor's exit code for the verdict. */

@@ -26,8 +26,8 @@ decide_elsewhere(
 		if (!nodes[i].is_self && !has_failed_recently(&nodes[i], now_s))
 			return true;
 	/*
-	 * In a cluster of one node the primary cannot be moved, so the start's
-	 * own exit code can stand.
+	 * In a cluster of one node the primary cannot be moved, so the exit
+	 * code of the failed start need not be changed.
 	 */
 	return nnodes < 2;
 }

@@ -74,7 +74,10 @@ struct vip_facts {
 
 	bool wants_probe;
 	enum probe_state probe;
-	/* Hardware address of the machine that answered, "52:54:00:...". */
+	/*
+	 * Hardware address of the machine that answered a probe for the
+	 * address, such as "52:54:00:...".
+	 */
 	char prober_mac[MAC_MAX * 3];
 	/* Interface of this host with that hardware address, or "". */
 	char prober_nic[NIC_NAME_MAX];

@@ -23,8 +23,9 @@ struct netlink_address {
 	int index; /* of the interface */
 	struct ip ip;
 	/*
-	 * Together with prefix, this address defines the network. It equals ip,
-	 * except on a point-to-point link, where it is the peer's address.
+	 * Together with `prefix`, this address defines the network. It equals
+	 * `ip`, except on a point-to-point link, where it is the peer's
+	 * address.
 	 */
 	struct ip network;
 	unsigned prefix;
@@ -94,7 +95,10 @@ int netlink_list_neighbours(struct nlmsg_socket *socket, int family,
 int netlink_list_links(
     struct nlmsg_socket *socket, const struct netlink_visitor *visitor);
 
-/* Return 0, -ENODEV if the interface does not exist, or another -errno. */
+/*
+ * The next two functions look up an interface. They return 0, -ENODEV if it
+ * does not exist, or another -errno.
+ */
 int netlink_link_by_name(
     struct nlmsg_socket *socket, const char *name, struct link *ret_link);
 int netlink_link_by_index(

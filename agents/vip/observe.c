@@ -22,8 +22,8 @@ note_holder(struct vip_facts *facts, const struct netlink_address *address)
 {
 	if (facts->nholders == HOLDERS_MAX)
 		/*
-		 * HOLDERS_MAX entries are enough to detect that the address is
-		 * misplaced.
+		 * Ignore further interfaces that have the address: HOLDERS_MAX
+		 * of them are enough to detect that it is misplaced.
 		 */
 		return;
 	facts->holders[facts->nholders++] = (struct holder){
@@ -189,7 +189,10 @@ read_host(struct nlmsg_socket *netlink, struct vip_facts *facts)
 
 	if (result != 0)
 		return result;
-	/* If nic and prefix are configured, routes are not needed. */
+	/*
+	 * If the interface and the prefix length are configured, the routes
+	 * need not be read.
+	 */
 	if (facts->target.nic[0] == '\0' || facts->target.prefix == 0) {
 		visitor = (struct netlink_visitor){ .route = visit_route,
 			.restart = forget_routes,
@@ -226,13 +229,17 @@ observe_host(const struct target *target, struct moment deadline,
 	return true;
 }
 
-/* The hardware address in the answer. */
+/*
+ * The hardware address of the machine that answered a probe for the virtual IP.
+ */
 struct neighbour_answer {
 	unsigned nmac; /* 0: no answer */
 	uint8_t mac[MAC_MAX];
 };
 
-/* A probe that can be sent repeatedly. */
+/*
+ * An ARP or neighbour probe for the virtual IP, which can be sent repeatedly.
+ */
 struct neighbour_question {
 	const struct link *link;
 	const struct ip *ip;
@@ -294,7 +301,7 @@ is_answer6(const struct neighbour_question *question,
 	return true;
 }
 
-/* Returns at the first answer or at `until`. */
+/* Waits until a machine answers the probe, at most until the time `until`. */
 static void
 listen_for_answer(struct neighbour_question *question, struct moment until,
     struct neighbour_answer *answer)

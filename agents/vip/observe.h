@@ -18,8 +18,11 @@ struct target;
 struct vip_params;
 struct why;
 
-/* Sets all fields of *ret_facts except for the probe. Does not change anything.
- * Returns false with the reason if the kernel does not answer in time. */
+/*
+ * Sets all members of *ret_facts except those about ARP or neighbour probes,
+ * which observe_conflict() sets. Does not change the host. Returns false with
+ * the reason if the kernel does not answer in time.
+ */
 bool observe_host(const struct target *target, struct moment deadline,
     struct vip_facts *ret_facts, struct why *why);
 

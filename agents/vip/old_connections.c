@@ -19,7 +19,9 @@
  * begins at twice the time of the one before.
  */
 #define SECOND_ROUND_MS 600
-/* The rounds continue at least until this time. */
+/*
+ * The packets that make old clients reply are repeated for at least this long.
+ */
 #define LAST_ROUND_MS (4 * SECOND_ROUND_MS)
 #define SPARE_MS      5000
 

@@ -111,8 +111,10 @@ params_validate_nic(const char *value)
 const char *
 params_validate_label(const char *value)
 {
-	/* The complete label also has at least one letter of the interface's
-	 * name and a colon. */
+	/*
+	 * The kernel's label is "INTERFACE:VALUE", so it needs room for at
+	 * least one letter of the interface's name and a colon.
+	 */
 	if (strlen(value) > NIC_NAME_MAX - 1 - 2)
 		return "leaves no room for the interface's name: both together and a colon have 15 characters at most";
 	if (strpbrk(value, ": \t\n") != NULL)

@@ -14,7 +14,8 @@ struct vip_params;
 struct why;
 
 /*
- * The target is the address, prefix and interface that the parameters request.
+ * A struct target holds the address, prefix length and interface that the
+ * resource's parameters request.
  */
 
 #define NIC_NAME_MAX 16 /* IFNAMSIZ */
@@ -24,8 +25,9 @@ struct why;
 struct target {
 	struct ip ip;
 	char text[IP_TEXT_MAX];
-	unsigned prefix;            /* 0: use the connected network's */
-	char nic[NIC_ALT_MAX];      /* "": the interface with that network */
+	unsigned prefix; /* 0: use the prefix length of the connected network */
+	/* The interface; "": the one whose network contains the address. */
+	char nic[NIC_ALT_MAX];
 	char iflabel[NIC_NAME_MAX]; /* "": none */
 };
 
@@ -36,7 +38,7 @@ bool params_parse_target(const struct vip_params *params,
 
 /*
  * Parses only the address, for actions that do not depend on its interface or
- * prefix. Cannot fail if the parameter ip has passed params_validate_ip().
+ * prefix. Cannot fail if the parameter "ip" has passed params_validate_ip().
  */
 bool params_parse_ip(const struct vip_params *params, struct target *ret_target,
     struct why *why);

@@ -30,7 +30,8 @@ struct resolved {
 struct cmap_config {
 	cmap_handle_t cmap;
 	corosync_cfg_handle_t cfg;
-	unsigned ntracked; /* prefixes whose changes corosync reports */
+	/* The number of cmap key prefixes whose changes corosync reports. */
+	unsigned ntracked;
 	bool has_changed;
 	unsigned nresolved;
 	struct resolved resolved[RESOLVED_MAX];

@@ -74,7 +74,8 @@ struct config {
 	unsigned nnodes;
 	/* Ascending by id. nnodes also counts nodes that do not fit in here. */
 	struct config_node nodes[CONFIG_NODES_MAX];
-	unsigned nrows; /* the options in the device's section "gateway" */
+	/* The number of options in the section quorum.device.gateway. */
+	unsigned nrows;
 	struct config_row rows[CONFIG_ROWS_MAX];
 	/*
 	 * The name of the first option that is set and gives quorum to less
@@ -83,7 +84,10 @@ struct config {
 	char not_exclusive[CONFIG_NAME_MAX];
 	bool waits_for_all;
 	unsigned timeout_ms, sync_timeout_ms; /* of the quorum device */
-	/* The tolerance (fencing/tolerance.h); 0: there is none. */
+	/*
+	 * For how many seconds a node may stall without a failover
+	 * (fencing/tolerance.h); 0: no such tolerance is configured.
+	 */
 	unsigned tolerance_s;
 	char key_file[CONFIG_VALUE_MAX]; /* "": corosync's default */
 };

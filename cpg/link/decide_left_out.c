@@ -59,7 +59,10 @@ decide_left_out(const struct left_out_facts *facts)
 	return facts->self > facts->other;
 }
 
-/* After this long without a primary, the service time restarts at zero. */
+/*
+ * After this long without a primary, the count of how long the cluster has had
+ * one restarts at zero.
+ */
 #define BREAK_MS 60000
 
 void
@@ -97,8 +100,8 @@ link_service_note_primary(
 }
 
 /*
- * Compares whole seconds. With fractions, the service time would grow each time
- * that two nodes exchange it.
+ * Compares whole seconds. With fractions, the time for which the cluster has
+ * had a primary would grow whenever two nodes exchange it.
  */
 void
 link_service_learn(

@@ -29,8 +29,9 @@ struct left_out_facts {
 	bool has_us; /* the other node's list contains this node */
 	uint32_t self, other;
 	/*
-	 * For how many seconds this node's cluster and the other node's have
-	 * each had a primary without interruption, accurate to one second.
+	 * For how many seconds the cluster has had a primary without
+	 * interruption, as seen by this node and by the other node; accurate to
+	 * one second.
 	 */
 	unsigned served_s, other_served_s;
 	/*
@@ -52,12 +53,13 @@ struct left_out_facts {
 };
 
 /*
- * Returns the time that a node uses in place of served_s, the time for which
- * its cluster has had a primary, when it is compared with another node.
- * removed_s is the time since it removed that node, and other_removed_s the
- * time since that node removed it; 0: no removal. The time since a removal
- * counts if it is longer, so the remover wins against any primary that started
- * later, whichever side boots first. Mutual removals cancel each other.
+ * When two nodes have different node lists, the one whose cluster has had a
+ * primary for longer (served_s) continues. Returns the time that a node uses in
+ * that comparison. removed_s is the time since it removed the other node, and
+ * other_removed_s the time since the other node removed it; 0: no removal. The
+ * time since a removal counts if it is longer than served_s, so the remover
+ * wins against any primary that started later, whichever side boots first.
+ * Mutual removals cancel each other.
  */
 unsigned decide_left_out_claim(
     unsigned served_s, unsigned removed_s, unsigned other_removed_s);
@@ -111,9 +113,9 @@ struct service_time {
 };
 
 /*
- * Updates the node list from corosync.conf. The service time restarts at zero
- * if at most half of the previous nodes remain: these had no majority, so they
- * form a new cluster.
+ * Updates the node list from corosync.conf. The time for which the cluster has
+ * had a primary restarts at zero if at most half of the previous nodes remain:
+ * these had no majority, so they form a new cluster.
  */
 void link_service_set_nodes(
     struct service_time *time, const struct config *config, struct moment now);
@@ -126,8 +128,9 @@ void link_service_note_primary(
     struct service_time *time, uint32_t node, struct moment now);
 
 /*
- * Adopts the service time of another node with the same list, if that is
- * longer.
+ * Adopts another node's count of the seconds for which the cluster has had a
+ * primary, if that count is higher. The other node must have the same node
+ * list.
  */
 void link_service_learn(
     struct service_time *time, unsigned seconds, struct moment now);
@@ -139,11 +142,11 @@ unsigned link_service_seconds(
     const struct service_time *time, struct moment now);
 
 /*
- * Returns the service time to use when this node is compared with the other
- * node, normally `seconds`. If the other node has removed this one and has kept
- * the primary that this node saw last, this node knows of no commit that the
- * other lacks. The result is then at most the other node's time, so that this
- * node stops and the primary continues.
+ * Returns for how long this node claims that its cluster has had a primary,
+ * when it is compared with the other node; normally `seconds`. If the other
+ * node has removed this one and has kept the primary that this node saw last,
+ * this node knows of no commit that the other lacks. The result is then at most
+ * the other node's time, so that this node stops and the primary continues.
  */
 unsigned link_service_seconds_against(const struct service_time *time,
     const struct left_out_facts *facts, unsigned seconds);

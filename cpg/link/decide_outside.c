@@ -187,7 +187,7 @@ add_alive(
 /*
  * Returns true if all living nodes report whether their long packets arrive.
  * GaussHA versions before 0.6.0 do not; they also ignore paths that lose long
- * packets, and the field awaited.
+ * packets, and the member `awaited` of a heartbeat.
  */
 static bool
 do_all_report_sizes(const struct heartbeats *heartbeats, uint32_t alive)
@@ -270,9 +270,10 @@ outside_facts_gather(const struct link_watch *watch, struct moment now,
 		all_report &= heartbeat->reports_fitness;
 	}
 	/*
-	 * An older GaussHA version ignores which nodes are unfit or awaited.
-	 * All nodes must choose the same group, so ignore these facts here too
-	 * while such a version runs.
+	 * An older GaussHA version ignores which nodes cannot acknowledge
+	 * commits (`unfit`), and which former primaries a promotion needs
+	 * (`awaited`). All nodes must keep the same nodes out of the ring, so
+	 * ignore these facts here too while such a version runs.
 	 */
 	if (!all_report)
 		ret_facts->unfit = 0;

@@ -42,7 +42,8 @@ struct outside_facts {
 	bool may_halve;
 	uint32_t deaf[CONFIG_NODES_MAX];
 	uint32_t hears[CONFIG_NODES_MAX];
-	uint32_t outside; /* the nodes that have been kept out so far */
+	/* The nodes that have been kept out of corosync's ring so far. */
+	uint32_t outside;
 };
 
 /*

@@ -30,8 +30,8 @@ struct heartbeat_sizes {
 	/* The node's corosync retransmits without success. */
 	bool is_stalled;
 	/*
-	 * The nodes with which it cannot share a ring, because long packets are
-	 * lost.
+	 * The nodes with which this node cannot be in one corosync ring,
+	 * because long packets to them are lost.
 	 */
 	uint32_t blocked;
 	uint32_t suspected; /* nodes whose paths are still being measured */
@@ -40,7 +40,10 @@ struct heartbeat_sizes {
 	 * The links that lose long packets; bit i is the node's i-th address.
 	 */
 	unsigned links;
-	/* The longest IP packet that passes all of these paths, in bytes. */
+	/*
+	 * The size in bytes of the longest IP packet that passes all paths that
+	 * lose long packets.
+	 */
 	unsigned limit;
 };
 
@@ -98,8 +101,8 @@ struct heartbeats {
 };
 
 /*
- * Resets the table of all nodes' statuses. self is this node's index, and epoch
- * identifies this run of the keeper.
+ * Resets the table of all nodes' statuses. `self` is this node's index, and
+ * `epoch` identifies this run of the keeper.
  */
 void heartbeats_begin(struct heartbeats *heartbeats, unsigned nnodes,
     unsigned self, uint64_t epoch, struct moment now);
@@ -118,9 +121,10 @@ bool heartbeats_is_from_earlier_run(const struct heartbeats *heartbeats,
     unsigned index, const struct heartbeat *heartbeat, struct moment now);
 
 /*
- * Updates the sets hears and deaf in this node's status. A link works after
+ * Updates this node's status: from which nodes it receives all messages
+ * (`hears`), and from which it receives none (`deaf`). A link works after
  * `needed` messages in a row were received, and is broken after as many were
- * lost. linked is the set of nodes that corosync reaches; their links never
+ * lost. `linked` is the set of nodes that corosync reaches; their links never
  * count as broken, because a firewall may drop only the keepers' messages.
  */
 void heartbeats_judge(

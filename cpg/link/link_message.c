@@ -109,7 +109,10 @@ static const struct field identity_fields[] = {
 	{ FIELD_IS_NUMBER(struct link_identity, removed_s, 4) },
 };
 
-/* Writes the findings about lost long packets, or nothing if there are none. */
+/*
+ * Encodes a node's findings about lost long packets, or nothing if there are
+ * none.
+ */
 static void
 put_sizes(struct wire_out *out, const struct heartbeat_sizes *sizes)
 {
@@ -155,8 +158,10 @@ put_lease(struct wire_out *out, const struct lease_direct_message *lease)
 	wire_end_block(out, block);
 }
 
-/* Writes the optional blocks. They are identified by their position, so a later
- * one requires those before it. */
+/*
+ * Writes the optional blocks at the end of a message. They are identified by
+ * their position, so a later one requires those before it.
+ */
 static void
 put_rest(struct wire_out *out, const struct link_message *message)
 {

@@ -34,7 +34,10 @@
  */
 struct freshness_numbers {
 	uint64_t question;
-	/* In a reply, the question of the message that is being answered. */
+	/*
+	 * In a reply, the nonce (`question`) of the message that is being
+	 * answered.
+	 */
 	uint64_t answer;
 };
 
@@ -68,14 +71,17 @@ bool link_message_is_fresh(const struct freshness *freshness, uint32_t sender,
 
 #define LINK_MESSAGE_BYTES_MAX 1024
 
-/* The sender's identity (cpg/roster.h); all zeros before GaussHA 0.7.0. */
+/*
+ * The random numbers that identify the sender's cluster and its stored records
+ * (cpg/roster.h); all zeros before GaussHA 0.7.0.
+ */
 struct link_identity {
 	uint32_t cluster, installation;
 	bool is_left_out;
 	/*
-	 * Set only in a reply. awaits: the sender's cluster has just added the
-	 * receiver. removed_s: it removed the receiver this many seconds ago;
-	 * 0: it did not.
+	 * These two members are set only in a reply. `awaits` says that the
+	 * sender's cluster has just added the receiver. removed_s says that it
+	 * removed the receiver this many seconds ago; 0: it did not.
 	 */
 	bool awaits;
 	unsigned removed_s;

@@ -29,7 +29,7 @@
 struct link_corosync {
 	struct cmap_config *cmap;
 	struct ring_state_source *source; /* NULL: not connected */
-	struct moment opened;             /* the last attempt to connect */
+	struct moment opened; /* time of the last attempt to connect */
 	struct link_report report;
 };
 

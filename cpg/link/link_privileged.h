@@ -24,8 +24,9 @@
 
 /* Corosync's state as a plain value, which can be passed between processes. */
 struct link_report {
-	bool is_there;      /* corosync answers */
-	struct moment read; /* when config was read; 0: read it again */
+	bool is_there; /* corosync answers */
+	/* When `config` was last read; 0: it must be read again. */
+	struct moment read;
 	/*
 	 * A counter that grows when the configuration has changed, and after
 	 * each new connection to corosync, which may then belong to another
@@ -44,8 +45,9 @@ struct link_privileged {
 };
 
 /*
- * Starts the privileged child; the caller must be root. directory is where the
- * child stores the file of left_out.h.
+ * Starts the privileged child; the caller must be root. `directory` is where
+ * the child stores the file that records this node's removal from the cluster
+ * (left_out.h).
  */
 bool link_privileged_start(
     struct link_privileged *privileged, const char *directory, struct why *why);

@@ -13,9 +13,11 @@
 uint32_t link_text_narrow(const struct heartbeats *heartbeats,
     const struct config *config, uint32_t nodes, struct why *ret_why);
 
-/* Describes the broken links between living nodes, the paths that lose long
- * packets, and the nodes that are kept outside. The text is empty if there are
- * none. */
+/*
+ * Describes the broken links between living nodes, the paths that lose long
+ * packets, and the nodes that are kept out of corosync's ring. The text is
+ * empty if there are none.
+ */
 void link_text(const struct heartbeats *heartbeats, const struct config *config,
     uint32_t outside, struct moment now, struct why *ret_why);
 

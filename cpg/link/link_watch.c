@@ -173,8 +173,11 @@ close_socket(struct link_watch *watch)
 	watch->is_open = false;
 }
 
-/* Opens the socket and forgets the other nodes' reports. The new epoch
- * tells them that this node's message numbers start again. */
+/*
+ * Opens the socket and forgets the other nodes' reports. A new epoch, the
+ * number that identifies this run, tells them that this node's message numbers
+ * start again.
+ */
 static void
 open_socket(struct link_watch *watch, struct moment now)
 {
@@ -241,7 +244,7 @@ read_corosync(struct link_watch *watch, struct moment now)
 	return corosync->is_there;
 }
 
-/* Sending. */
+/* The functions below send this node's messages. */
 
 /*
  * Fills in this node's message. If without is not 0, the node with that id is
@@ -312,7 +315,7 @@ link_watch_on_order(
 		send_to_all(watch, now);
 }
 
-/* Deciding. */
+/* The functions below decide which nodes are kept out of the ring. */
 
 /* After a restart of the keeper, copies from the other nodes the set of nodes
  * that are kept out of corosync's ring. */
@@ -441,8 +444,11 @@ update_token_loss(struct link_watch *watch, uint64_t gathers, struct moment now)
 	    moment_is_recent(watch->token_lost_at, lasts_ms, now);
 }
 
-/* Reports the node as unfit only after UNFIT_MS, because an unfit node may be
- * fenced. A restart of its database must not cause that. */
+/*
+ * Reports that this node cannot acknowledge commits (is_unfit) only after
+ * UNFIT_MS, because such a node may be kept out of the ring and fenced. A
+ * restart of its database must not cause that.
+ */
 static void
 update_fitness(struct link_watch *watch, struct moment now)
 {
@@ -511,7 +517,7 @@ link_watch_tick(struct link_watch *watch, struct moment now)
 	update_outside(watch, now);
 }
 
-/* Receiving. */
+/* The functions below handle the messages of other nodes. */
 
 static void
 set_left_out(struct link_watch *watch, uint32_t by)
@@ -520,8 +526,8 @@ set_left_out(struct link_watch *watch, uint32_t by)
 		return;
 	watch->left_out_by = by;
 	/*
-	 * Do not store 0: that would delete the record of the removal, which
-	 * only the keeper may do.
+	 * Never store node id 0: that would delete the file that records this
+	 * node's removal from the cluster, which only the keeper may do.
 	 */
 	if (by != 0)
 		(void)link_privileged_leave_out(
@@ -551,8 +557,8 @@ send_reply(struct link_watch *watch, const struct link_message *message,
 		reply.numbers.question = 0;
 	/*
 	 * Tell the sender whether this cluster has just added it. If this
-	 * keeper was off at that time, its roster does not say so, but it
-	 * classifies the sender as SENDER_NEWCOMER.
+	 * keeper was off at that time, its stored list of nodes (the roster)
+	 * does not say so, but it classifies the sender as SENDER_NEWCOMER.
 	 */
 	reply.identity.awaits =
 	    from->sender == SENDER_NEWCOMER ||
@@ -560,8 +566,9 @@ send_reply(struct link_watch *watch, const struct link_message *message,
 	if (watch->left_out_by == 0)
 		reply.identity.removed_s = from->removed_s;
 	/*
-	 * An older GaussHA version does not read removed_s, so include the age
-	 * of the removal in served_s.
+	 * An older GaussHA version does not read how long ago it was removed
+	 * (removed_s). So include that time in served_s, the time for which
+	 * this cluster claims to have had a primary.
 	 */
 	if (message->identity.installation == 0)
 		reply.served_s = decide_left_out_claim(
@@ -586,9 +593,10 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
 	    served_s, from->removed_s, message->identity.removed_s);
 	if (decide_left_out(&facts)) {
 		/*
-		 * Record this node's removal only once. After set_left_out()
-		 * its served_s is 0, which would falsify is_outserved, and each
-		 * change is stored and logged.
+		 * Record this node's removal from the cluster only once. After
+		 * set_left_out() its time with a primary (served_s) counts as
+		 * 0, which would falsify is_outserved, and each change is
+		 * stored and logged.
 		 */
 		if (watch->left_out_by == 0) {
 			watch->is_outserved = decide_left_out_at_once(&facts);
@@ -707,8 +715,9 @@ identify(const struct link_watch *watch, const struct link_message *message,
 /*
  * Records a sender that is not a node of this cluster, and returns true if it
  * is new. A sender without Corosync is ignored: a keeper keeps running after
- * "pcs cluster destroy", but does no harm. A heartbeat with a lower epoch than
- * the node's known one comes from a second server with the same id.
+ * "pcs cluster destroy", but does no harm. If a heartbeat is from an earlier
+ * keeper start (a lower epoch) than the node's known one, it comes from a
+ * second server with the same id.
  */
 static bool
 note_stranger(struct link_watch *watch, const struct link_message *message,
@@ -739,7 +748,10 @@ handle_message(struct link_watch *watch, const struct link_message *message,
 
 	link_nonce_note_sender(
 	    &watch->freshness, message->sender, &message->numbers);
-	/* This node's own list may be outdated: read it again. */
+	/*
+	 * The sender is unknown or has another node list. This node's own list
+	 * may be outdated, so read corosync's configuration again.
+	 */
 	if (!is_peer && (is_new || moment_between_ms(watch->corosync.read,
 				       now) > STRANGER_MS)) {
 		watch->corosync.read = MOMENT_UNSET;

@@ -23,7 +23,10 @@
 #define LINK_WATCH_PORT 5404
 #define LINK_WATCH_MS   200 /* between two messages */
 
-/* The facts that the keeper sends to the link watch. */
+/*
+ * The facts that the keeper sends to the process that watches the links between
+ * the nodes.
+ */
 struct link_order {
 	bool has_primary; /* a database on this node is primary */
 	bool is_unfit;    /* a database here is down or must be rebuilt */
@@ -31,8 +34,9 @@ struct link_order {
 	 * promoted; 0: none. */
 	uint32_t awaited;
 	/*
-	 * The nodes of which a group needs a majority. If nelectors is 0, a
-	 * group needs a majority of the votes in corosync.conf.
+	 * The nodes that stay in corosync's ring must be a majority of the
+	 * nodes in `electors`. If nelectors is 0, they need a majority of the
+	 * votes in corosync.conf.
 	 */
 	unsigned nelectors;
 	uint32_t electors[CONFIG_NODES_MAX];
@@ -48,8 +52,8 @@ struct link_order {
 /* The last lease request of another node, and its replies to this node. */
 struct link_peer {
 	/*
-	 * The peer's id once it has reported that it receives this node's
-	 * messages; otherwise 0.
+	 * The peer's node id, once the peer has reported that it receives this
+	 * node's messages; otherwise 0.
 	 */
 	uint32_t mutual;
 	uint32_t node; /* the peer's id; 0: it has sent nothing */
@@ -63,7 +67,10 @@ struct link_watch {
 	struct link_privileged privileged;
 	struct link_report corosync;
 	struct moment asked; /* last query of corosync */
-	unsigned turn; /* the value of corosync.turn that was handled last */
+	/*
+	 * The value of the change counter corosync.turn that was handled last.
+	 */
+	unsigned turn;
 	struct moment tried; /* the last attempt to open the socket */
 	bool is_open;        /* the key was read and the socket is open */
 	uint8_t key[SHA256_BYTES];
@@ -76,8 +83,8 @@ struct link_watch {
 	struct moment fit_at;
 	uint32_t outside;
 	/*
-	 * After its start, this node has finished copying `outside` from the
-	 * other nodes.
+	 * Since its start, this node has finished copying from the other nodes
+	 * which nodes are kept out of corosync's ring.
 	 */
 	bool has_adopted;
 	/*
@@ -101,7 +108,10 @@ struct link_watch {
 	 * node was not removed.
 	 */
 	uint32_t left_out_by;
-	/* In this node's list, the id left_out_by belongs to another server. */
+	/*
+	 * The node that reported this node's removal has the id left_out_by,
+	 * but this node's corosync.conf gives that id to another server.
+	 */
 	bool is_id_reused;
 	/*
 	 * The cluster that removed this node has had a primary for longer than

@@ -16,8 +16,10 @@ static struct link_watch watch;
 static const char *directory;
 static struct privilege_user user;
 
-/* Reads the keeper's latest order, if there is one. Returns false if the keeper
- * has ended. */
+/*
+ * Reads the latest facts from the keeper (struct link_order), if it has sent
+ * any. Returns false if the keeper has ended.
+ */
 static bool
 handle_order(int fd)
 {
@@ -110,7 +112,10 @@ idle_after_failure(int fd, const struct why *why)
 		;
 }
 
-/* Waits until a packet or an order arrives, or until the timeout. */
+/*
+ * Waits until a packet from another node or a message from the keeper arrives,
+ * or until the timeout.
+ */
 static void
 wait_for_input(int fd, int timeout_ms)
 {

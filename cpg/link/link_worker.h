@@ -20,8 +20,9 @@ struct link_worker {
 };
 
 struct link_update {
-	struct why why;    /* describes the problem; "" if there is none */
-	struct why narrow; /* the part of why about lost long packets */
+	struct why why; /* describes the problem; "" if there is none */
+	/* The part of `why` that is about paths which lose long packets. */
+	struct why narrow;
 	/*
 	 * Servers that have the cluster's key but are not its nodes
 	 * (strangers_text()).

@@ -51,7 +51,10 @@ probe_message_get(const void *bytes, size_t nbytes,
 
 /* Each round of probes splits the range of sizes into this many parts. */
 #define PARTS 4
-/* An echo that is more rounds old than this is ignored: it may be a replay. */
+/*
+ * An echo is ignored if its probe was sent more than this many rounds ago,
+ * because it may be a replay.
+ */
 #define LATE_ROUNDS 4
 
 /*
@@ -189,8 +192,8 @@ path_mtu_record(struct path_mtu *path, const struct probe_message *message)
 }
 
 /*
- * After long probes have passed this many times in a row, a node may share a
- * ring with this node again.
+ * A node that was kept out of the ring for losing long packets may return after
+ * long probes have reached it this many times in a row.
  */
 #define GOOD_RESULTS 3
 /*
@@ -409,9 +412,9 @@ probes_tick(struct link_watch *watch, struct moment now)
 		if ((alive & BIT(i)) == 0)
 			continue;
 		/*
-		 * If any node suspects a path, probe at once. All paths must be
-		 * measured before a node is excluded, because the first result
-		 * may blame the wrong end.
+		 * If any node suspects that a path loses long packets, probe at
+		 * once. All paths must be measured before a node is excluded,
+		 * because the first result may blame the wrong end.
 		 */
 		is_due |= (sizes->suspected & alive) != 0;
 		is_stalled |= sizes->is_stalled;

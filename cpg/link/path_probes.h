@@ -29,8 +29,9 @@ struct probe_message {
 	bool is_echo;
 	uint32_t sender; /* node id */
 	/*
-	 * The epoch of the receiver's keeper (heartbeats.h), so that a packet
-	 * that is replayed after a restart of that keeper has no effect.
+	 * The number that identifies the present run of the receiver's keeper
+	 * (heartbeats.h), so that a packet that is replayed after a restart of
+	 * that keeper has no effect.
 	 */
 	uint64_t epoch;
 	/* The index of the link in both nodes' lists of addresses. */
@@ -81,8 +82,8 @@ struct path_mtu {
 	/* Packets longer than this are lost; 0: no loss was found. */
 	unsigned limit;
 	/*
-	 * Ticks since limit last changed, or was blamed for a stall of
-	 * corosync.
+	 * Calls of path_mtu_tick() since `limit` last changed, or since this
+	 * path was blamed for a stall of corosync.
 	 */
 	unsigned limit_ticks;
 
@@ -95,8 +96,8 @@ struct path_mtu {
 	/* Rounds in a row in which the probe of mtu bytes was lost. */
 	unsigned failures;
 	/*
-	 * The range of the search: probes of low bytes pass, and probes of high
-	 * bytes are lost.
+	 * The range in which the path's MTU is searched: probes of `low` bytes
+	 * pass, and probes of `high` bytes are lost.
 	 */
 	unsigned low, high;
 };
@@ -104,8 +105,8 @@ struct path_mtu {
 enum path_result {
 	PATH_NO_RESULT,
 	/*
-	 * Packets as long as before still pass, or as long as a lowered MTU
-	 * allows.
+	 * The path passes packets as long as it did before or, if the MTU was
+	 * lowered, as long as the new MTU.
 	 */
 	PATH_WORKS,
 	PATH_SHRUNK,
@@ -152,15 +153,15 @@ struct narrow {
 	unsigned good, bad;
 	bool has_shrunk;
 	/*
-	 * Ticks since a stall of corosync was blamed on these paths; 0: none
-	 * is.
+	 * Ticks since a stall of corosync was blamed on these paths; 0: they
+	 * are not blamed for any stall.
 	 */
 	unsigned stall_ticks;
 };
 
 /*
- * The link watch sends and echoes the probes, and writes the findings into this
- * node's status.
+ * The functions below send and echo the MTU probes, and write the findings into
+ * the status that this node sends to the others.
  */
 
 /* The probing of all other nodes. Must be zeroed before the first use. */

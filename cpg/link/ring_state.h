@@ -28,7 +28,7 @@ struct ring_state {
 	unsigned silent_ms;   /* since the last token was received */
 	uint64_t gathers;     /* how often corosync has begun to form a ring */
 	uint64_t retransmits; /* how many messages corosync has resent */
-	/* Nodes that corosync reaches over at least one link. */
+	/* The set of nodes that corosync reaches over at least one link. */
 	uint32_t linked;
 };
 

@@ -9,9 +9,10 @@
 #include "lib/why.h"
 
 /*
- * A stranger is reported after this time. It is longer than the nodes need to
- * read a changed corosync.conf, and to accept the heartbeats of a node whose
- * clock was set back.
+ * A server that uses the cluster's key without being one of its nodes is
+ * reported after this time. That is longer than the nodes need to read a
+ * changed corosync.conf, and to accept the heartbeats of a node whose clock was
+ * set back.
  */
 #define LASTING_MS 7000
 #define GONE_MS    3000
@@ -37,7 +38,8 @@ decide_sender(const struct roster *roster, const struct sender_facts *facts,
 		return SENDER_NODE;
 	/*
 	 * The sender may be the real node, at a new address that this node's
-	 * list lacks. So classify it only as a copy, which is not told to stop.
+	 * list lacks. So classify it as SENDER_COPY, which unlike a removed
+	 * server is not told to stop.
 	 */
 	if (retired == NULL && facts->is_listed &&
 	    (seated == 0 || seated == facts->installation ||

@@ -14,8 +14,9 @@ struct why;
 
 struct sender_facts {
 	/*
-	 * From the sender's message. GaussHA before 0.7.0 sends only the node
-	 * id.
+	 * The sender's node id, and the random numbers that identify its
+	 * cluster and its stored records (roster.h). GaussHA before 0.7.0 sends
+	 * only the node id.
 	 */
 	uint32_t node, cluster, installation;
 	bool is_listed; /* corosync.conf has the sender's id */
@@ -34,27 +35,33 @@ struct sender_facts {
 enum sender_kind {
 	SENDER_NODE,     /* the sender is the node whose id it uses */
 	SENDER_UNLISTED, /* not in this node's list, which may be outdated */
-	/* The roster says that the sender was removed or replaced. */
-	SENDER_REMOVED,
-	SENDER_COPY, /* it uses a node's id at another address */
 	/*
-	 * The sender has a node's id and address, but the records of another
-	 * cluster or of a retired installation. Its keeper will stop using
-	 * those records when it joins the group.
+	 * This node's stored list of servers (roster.h) says that the sender
+	 * was removed or replaced.
+	 */
+	SENDER_REMOVED,
+	/* The sender is a clone: it uses a node's id from another address. */
+	SENDER_COPY,
+	/*
+	 * The sender has a node's id and address, but its stored records are
+	 * from another cluster, or from before that node was removed or
+	 * replaced. Its keeper will stop using those records when it joins the
+	 * group.
 	 */
 	SENDER_NEWCOMER,
 	SENDER_FOREIGN, /* a node of another cluster that has the same key */
 };
 
 /*
- * Classifies the sender of a message. A heartbeat counts only from an address
- * of its node, and not from a retired installation or another cluster.
- * Otherwise a removed server would pass for the node that has got its id. An
- * unknown installation at a node's address is accepted, and an unknown address
- * alone stops no node, so that no primary is stopped because a roster was lost
- * or a link was added.
+ * Classifies the sender of a message. A heartbeat counts only if it comes from
+ * an address of its node, and not from another cluster or from a server that
+ * `roster` lists as removed or replaced. Otherwise a removed server would pass
+ * for the node that has got its id.
  *
- * For SENDER_REMOVED, ret_when_s gets the time of the removal.
+ * An unknown server at a node's address is accepted, and an unknown address
+ * alone stops no node, so that no primary is stopped because a roster was lost
+ * or a link was added. For SENDER_REMOVED, *ret_when_s gets the time of the
+ * removal.
  */
 enum sender_kind decide_sender(const struct roster *roster,
     const struct sender_facts *facts, int64_t *ret_when_s);
@@ -78,13 +85,17 @@ struct strangers {
 	} all[STRANGERS_MAX];
 };
 
-/* Records a message of a stranger. Returns true if the stranger is new. */
+/*
+ * Records a message from a server that has the cluster's key but is not the
+ * node whose id it uses. Returns true if that server was not known yet.
+ */
 bool strangers_note(struct strangers *strangers, const struct address *address,
     uint32_t node, enum sender_kind kind, struct moment now);
 
 /*
- * Returns true if a stranger at this address still sends messages, and had done
- * so for some seconds when the real node's heartbeat arrived.
+ * Returns true if a server at this address, which is not the node whose id it
+ * uses, still sends messages, and had done so for some seconds when the real
+ * node's heartbeat arrived.
  */
 bool strangers_overlap(const struct strangers *strangers,
     const struct address *address, struct moment heartbeat, struct moment now);
