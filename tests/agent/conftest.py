@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Each case of an agent has its own hosts and servers."""
 import os
+import pathlib
+import tempfile
 
 import pytest
 
@@ -12,6 +14,12 @@ from tests.harness.one_host import CHECKOUT, own_host, read
 def host():
     with own_host():
         yield
+
+
+@pytest.fixture
+def tmp_path(host):
+    """pytest's own fixture keeps one folder for all cases, which does not exist on this host."""
+    return pathlib.Path(tempfile.mkdtemp())
 
 
 @pytest.fixture
