@@ -181,8 +181,11 @@ recovery_end_await(struct session *session, struct moment deadline,
 		struct server_state state;
 
 		end.sleep = proc_present_sleep(thread.id);
-		if (!session_state(session, deadline, &state, why))
+		if (!session_state(session, deadline, &state, why)) {
+			if (is_paused)
+				why_prefix(why, "its replay is paused");
 			return false;
+		}
 		if (pause->readers != NULL &&
 		    replay_watch_tick(pause->readers, session, deadline, &state,
 			pause->may_end))
