@@ -41,7 +41,10 @@ enum backup_property {
 	BACKUP_PROPERTY_PROVING, /* struct backup_proving; since 0.8.0 */
 };
 
-/* Returns ret_name.  node is used only for BACKUP_PROPERTY_STORAGE. */
+/*
+ * Writes the name of the cluster property to ret_name, and returns ret_name.
+ * `node` is used only for BACKUP_PROPERTY_STORAGE.
+ */
 const char *backup_property_name(enum backup_property property,
     const char *database, const char *node, char ret_name[BACKUP_TEXT_MAX]);
 
@@ -156,14 +159,17 @@ void backup_result_format(
  * GaussHA 0.7.0.
  */
 struct backup_proving {
-	int64_t proven_s; /* the start of the newest proven backup */
+	/* The start of the newest backup that has passed a trial restore. */
+	int64_t proven_s;
 	/*
 	 * Since when a backup has been waiting for its trial restore; 0:
 	 * none is.
 	 */
 	int64_t waits_s;
-	bool has_failed; /* the last proof showed a bad backup */
-	bool lacks_room; /* no node has room for a proof */
+	/* The last trial restore has shown that the backup is bad. */
+	bool has_failed;
+	/* No node has enough disk space for a trial restore. */
+	bool lacks_room;
 	/*
 	 * The times of trial restores that could not tell whether the backup is
 	 * good; they mean the same as in struct backup_result.
@@ -172,8 +178,9 @@ struct backup_proving {
 	char node[BACKUP_NAME_MAX];
 	char cramped[48]; /* the ids of the nodes without room: "(1)(3)" */
 	/*
-	 * The start time of the backup that those trial restores tried, and a
-	 * hash of the directory in which they ran.
+	 * For trial restores that could not tell whether a backup is good: the
+	 * start time of that backup, and a hash of the directory in which they
+	 * ran.
 	 */
 	int64_t good_s, place;
 	/*

@@ -94,7 +94,7 @@ struct finding *findings_raise_on(struct findings *findings, enum finding_id id,
     const char *node, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
-/* For the rules of gaussha check. */
+/* Adds a finding that `gaussha check` has made itself. */
 struct finding *findings_raise(struct findings *findings, enum finding_id id,
     const char *subject, const char *format, ...)
     __attribute__((format(printf, 4, 5)));

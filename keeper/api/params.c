@@ -569,13 +569,17 @@ params_metadatabase_fits(const struct opengauss_params *params, struct why *why)
 }
 
 /*
- * Checks that a row of opengauss_params cannot express, each with the names of
- * the parameters that it reads.
+ * These checks are too complex for a row of the table opengauss_params. Each
+ * lists the parameters that it reads.
  */
 static const struct {
 	const char *names;
 	bool (*fits)(const struct opengauss_params *params, struct why *why);
-	bool is_checked_at_use; /* skipped by params_fit() */
+	/*
+	 * The parameter is checked only where it is used, so params_fit() skips
+	 * this row.
+	 */
+	bool is_checked_at_use;
 } groups[] = {
 	{ "sync_standbys sync_acks sync_least", numbers_fit, false },
 	{ "replication_access", access_fits, false },

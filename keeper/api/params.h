@@ -17,7 +17,10 @@ struct why;
 struct opengauss_params {
 	const char *datadir;
 	const char *gausshome;
-	/* "": the user that ran it last, or the data directory's owner. */
+	/*
+	 * The user that runs the server; "": the user that ran it last, or the
+	 * data directory's owner.
+	 */
 	const char *user;
 	unsigned port;    /* 0: the port in postgresql.conf */
 	const char *mode; /* "full" or "lite" */
@@ -79,8 +82,9 @@ const char *params_watchdog(const struct opengauss_params *params);
 bool params_fit(const struct opengauss_params *params, struct why *why);
 
 /*
- * Checks the parameter metadatabase. params_fit() skips it, so that an invalid
- * value does not make the agent's actions fail.
+ * Returns false and sets *why if the resource parameter "metadatabase" is
+ * invalid. params_fit() skips that parameter, so that an invalid value does not
+ * make the agent's actions fail.
  */
 bool params_metadatabase_fits(
     const struct opengauss_params *params, struct why *why);

@@ -33,7 +33,10 @@ enum part_code_kind {
 
 struct part_message {
 	enum part_code_kind kind;
-	/* PART_CODE_COLLECT: the report's id and time span. */
+	/*
+	 * For PART_CODE_COLLECT: the id of this run of `gaussha report`, and
+	 * the time span that it covers.
+	 */
 	uint32_t id, from_s, to_s;
 	uint32_t offset; /* PART_CODE_WANT, _PIECE: the position in the file */
 	uint32_t size, nbytes; /* PIECE: sizes of the file and this piece */

@@ -24,7 +24,11 @@ struct qdevice_occasion {
 	/* Identifies a run of the quorum device's process; 0: none. */
 	uint64_t epoch;
 	struct ring ring;
-	uint64_t view; /* the last installed view */
+	/*
+	 * The number of the last view (a group of keepers with a majority) that
+	 * this node has stored.
+	 */
+	uint64_t view;
 	uint32_t turn;
 };
 
@@ -120,7 +124,11 @@ struct qdevice_echo {
 struct qdevice {
 	/* The ring of the keepers' group; seq 0: this keeper is no member. */
 	struct ring ring;
-	uint64_t view; /* the last installed view, on disk; 0: none */
+	/*
+	 * The number of the last view (a group of keepers with a majority) that
+	 * this node has stored on its disk; 0: none.
+	 */
+	uint64_t view;
 	uint32_t nmembers;
 	uint32_t members[QDEVICE_NODES_MAX];
 	/* Since its start, the keeper has received confirmation that all

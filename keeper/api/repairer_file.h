@@ -26,7 +26,8 @@
 
 enum repairer_lock {
 	REPAIRER_LIVES,
-	REPAIRER_ACTS, /* held during a step of the repair */
+	/* The repairer holds this lock while it runs a step of the repair. */
+	REPAIRER_ACTS,
 };
 
 /* Returns false if another process still has the lock at the deadline. */

@@ -169,7 +169,11 @@ enum request_kind {
 	 * (part_transfer.h). request->action is the report's id, and
 	 * request->time_span the time that it covers. */
 	REQUEST_PARTS,
-	REQUEST_REGION, /* action: enum request_region */
+	/*
+	 * A request about the second region; request->action is an enum
+	 * request_region.
+	 */
+	REQUEST_REGION,
 	/*
 	 * Starts request->remote_call on another node: remote_command.h.
 	 * request->action is the id of the call. One byte follows the answer:
@@ -284,11 +288,17 @@ struct request_sync_target {
 struct request_registration {
 	char node[REQUEST_NAME_MAX]; /* this node's name in Pacemaker */
 	char datadir[REQUEST_PATH_MAX - REGIONS_TEXT_MAX];
-	/* Before 0.5.0, these bytes were the end of datadir. */
+	/*
+	 * The resource parameter "regions". Before 0.5.0, these bytes were the
+	 * end of the member datadir.
+	 */
 	char regions[REGIONS_TEXT_MAX];
 	char gausshome[REQUEST_PATH_MAX - REPLICATION_ACCESS_MAX - 4];
 	char replication_access[REPLICATION_ACCESS_MAX];
-	/* 0: off. Before 0.5.0, these bytes were the end of gausshome. */
+	/*
+	 * How much WAL a failover may lose; 0: none. Before 0.5.0, these bytes
+	 * were the end of the member gausshome.
+	 */
 	uint32_t max_lag_bytes;
 	uint32_t port; /* 0: the one in postgresql.conf */
 	/*
@@ -299,7 +309,8 @@ struct request_registration {
 	char zone[REQUEST_NAME_MAX];
 	uint32_t zone_number, city_number; /* 0: none */
 	bool cascaded;
-	bool full;           /* the keeper chooses the synchronous standbys */
+	/* mode=full: the keeper chooses the synchronous standbys. */
+	bool full;
 	uint8_t preferences; /* enum preference */
 	/* Disk usage in percent that makes a primary read-only; 0: never. */
 	uint8_t read_only_at;
@@ -384,8 +395,9 @@ struct request {
 	 * because Pacemaker may have forgotten them before a start or a probe,
 	 * or because the agent deleted the promotion score while no keeper
 	 * answered. STAND_DOWN: the instance is not stopped after all. STATUS:
-	 * only request new surveys, on all nodes. OFF: confirm that the node is
-	 * off, instead of only asking.
+	 * only make all nodes read their disk usage, settings and similar facts
+	 * again (gauss/survey.h). OFF: confirm that the node is off, instead of
+	 * only asking.
 	 */
 	bool flag;
 	bool is_reload; /* REGISTER: from reload-agent; agent_reload.h */
@@ -399,7 +411,10 @@ struct request {
 		struct qdevice_occasion occasion; /* OFF */
 		struct lease_evidence evidence;   /* VOTE_STATUS */
 	};
-	/* Since 0.7.0. Use request_extend() and request_read_extension(). */
+	/*
+	 * Further values, each with an enum request_tag; since 0.7.0. Use
+	 * request_extend() and request_read_extension().
+	 */
 	unsigned char extension[REQUEST_EXTENSION_MAX];
 };
 
@@ -429,7 +444,10 @@ enum request_disk {
 enum request_silence {
 	REQUEST_ANSWERS,
 	REQUEST_SILENT,
-	/* The server has not answered degraded_tries monitors. */
+	/*
+	 * The server has not answered as many monitor actions as the resource
+	 * parameter "degraded_tries" says.
+	 */
 	REQUEST_SILENT_FOR_LONG,
 };
 
@@ -493,15 +511,25 @@ struct answer_surroundings {
 	 * destroy. Otherwise build_veto has the reason. */
 	bool may_build;
 	struct why build_veto;
-	/* With regions: the enum role that this standby must have. */
+	/*
+	 * With two regions: whether this standby must be an ordinary or a
+	 * cascaded one, as an enum role.
+	 */
 	uint8_t role;
 	bool builds_from_leader, keeps_copy, sees_server;
 	/*
-	 * The enum content of this node's data. Unless sees_server is set, it
-	 * is derived from stored facts only.
+	 * What a rebuild of this node's data would destroy, as an enum content
+	 * (gauss/decide_overwrite.h). Unless sees_server is set, it is derived
+	 * from stored facts only.
 	 */
 	uint8_t content;
-	bool is_replicated, is_astray; /* see own_data_fill_answer() */
+	/*
+	 * is_replicated: since its start, the server has streamed from the
+	 * recorded primary; or it is that primary, and its standbys have the
+	 * WAL that it had at its promotion. is_astray: the standby streams from
+	 * another primary, or was promoted by hand.
+	 */
+	bool is_replicated, is_astray;
 };
 
 struct answer {
@@ -549,7 +577,7 @@ struct seen_server {
 struct copy_source {
 	char name[REQUEST_NAME_MAX];
 	char host[REQUEST_NAME_MAX]; /* as in replconninfo; "": unknown */
-	/* `files` is valid; false from keepers before 0.8.0. */
+	/* The member `files` is valid. Keepers before 0.8.0 send false. */
 	bool examines_files;
 	struct defect defect;
 	struct examined_files files;

@@ -48,9 +48,14 @@ struct why;
  * skipped. Lists are words that are separated by spaces. */
 struct storage_permit {
 	uint64_t term; /* the term in the keeper's record */
-	uint64_t boot; /* differs for each boot of each server; never 0 */
+	/* Identifies this boot of this machine; never 0. */
+	uint64_t boot;
 	bool is_primary;
-	uint64_t cluster, installation; /* cpg/roster.h; 0: unknown */
+	/*
+	 * The identities of the cluster and of this node (cpg/roster.h); 0:
+	 * unknown.
+	 */
+	uint64_t cluster, installation;
 	/*
 	 * The term of the first primary that this node has seen since its boot,
 	 * in either region, and when it saw that primary; 0: none yet.
@@ -84,7 +89,8 @@ struct storage_claim {
 
 enum storage_verdict {
 	STORAGE_UNCLAIMED,
-	STORAGE_HELD,      /* this permit holds the claim */
+	/* This node already has the right to write to the archive. */
+	STORAGE_HELD,
 	STORAGE_SHARED,    /* another node of this cluster holds the claim */
 	STORAGE_INHERITED, /* a former primary of this cluster held the claim */
 	/*

@@ -11,9 +11,11 @@
 struct request_registration;
 struct why;
 
-/* Checks that no zone is listed twice, that all zones of sync_zones are in
- * zones, and that the numbers are valid. Returns false and sets *why
- * otherwise. */
+/*
+ * Checks that no zone is listed twice, that `zones` has every zone of
+ * `sync_zones`, and that the numbers of standbys are valid. Returns false and
+ * sets *why otherwise.
+ */
 bool zones_fit(const char *zones, const char *sync_zones, struct why *why);
 
 /*
@@ -24,7 +26,10 @@ bool zones_fit(const char *zones, const char *sync_zones, struct why *why);
 bool zones_find(const char *zones, const char *zone, unsigned *ret_number,
     unsigned *ret_city);
 
-/* Adds each zone of sync_zones to the registration. */
+/*
+ * Adds to the registration how many synchronous standbys each zone needs,
+ * according to the resource parameter "sync_zones".
+ */
 void zones_add_sync_targets(
     const char *zones, const char *sync_zones, struct request_registration *of);
 

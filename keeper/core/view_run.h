@@ -23,8 +23,8 @@ struct view_run {
 	/* The module that has requested the pending update. */
 	enum database_requester requester;
 	/*
-	 * Effects of the view that were not yet passed to the promotion and to
-	 * syncrep.
+	 * Events, such as the end of a view or the result of an update, that
+	 * were not yet passed to promotion_run.h and syncrep.h.
 	 */
 	enum view_effect queued[VIEW_RUN_QUEUED_MAX];
 	unsigned nqueued;
@@ -37,7 +37,10 @@ struct view_run {
 	unsigned nabandoned;
 };
 
-/* found is the stored record, or NULL if there is none. */
+/*
+ * `found` is the state that was read from the record's file, or NULL if there
+ * is no such file.
+ */
 void view_run_init(struct database *database, const struct stored_state *found);
 
 void view_run_on_group(struct database *database,
@@ -56,7 +59,10 @@ void view_run_on_written(struct database *database, bool ok, struct moment now);
  */
 void view_run_check_disk(struct database *database, struct moment now);
 
-/* Carries out view_announce_witness(). Call it at each tick. */
+/*
+ * Tells the other keepers if this node's copy of the record has begun to count
+ * toward the majority: see view_announce_witness(). Call it at each tick.
+ */
 void view_run_announce_witness(struct database *database, struct moment now);
 
 #endif

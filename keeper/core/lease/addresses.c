@@ -22,8 +22,9 @@
 
 #define FILE_NAME "addresses"
 /*
- * This file has a line "ADDRESS DATABASE" for each address. It is separate from
- * FILE_NAME, whose format earlier releases must still read.
+ * The file with this name has a line "ADDRESS DATABASE" for each virtual IP. It
+ * is separate from FILE_NAME, whose format older GaussHA versions must still
+ * read.
  */
 #define DATABASES_NAME "address-databases"
 #define DATABASES_BYTES                                                        \
@@ -400,7 +401,10 @@ addresses_expel(struct keeper *keeper, const char *address)
 
 #define TRACE_MS 10000
 
-/* Returns the entry for this address, or the oldest one. */
+/*
+ * Returns the entry in which to note that a node has the address with this
+ * hash: the address's existing entry, or else the oldest one.
+ */
 static struct address_trace *
 trace_slot(struct keeper *keeper, uint32_t hash)
 {

@@ -29,8 +29,8 @@
  */
 #define EDGE_MS 20
 /*
- * Between attempts to open a running watchdog; its previous owner may need time
- * to exit.
+ * The pause between attempts to open a running watchdog, because the process
+ * that had it open may need time to exit.
  */
 #define REOPEN_MS 200
 /*
@@ -633,8 +633,8 @@ node_watchdog_state(const struct database *database, struct why *ret_why)
 }
 
 /*
- * Also true if the watchdog has failed, so that a running primary keeps its
- * virtual IP.
+ * Also returns true if the watchdog has failed, so that a running primary keeps
+ * its virtual IP.
  */
 bool
 node_watchdog_may_serve(struct keeper *keeper, struct moment now)

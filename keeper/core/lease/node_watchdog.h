@@ -39,7 +39,10 @@ struct node_watchdog {
 	struct moment reopened_until;
 	struct moment tried_at, fed_at;
 	bool is_tried, has_failed;
-	/* watchdog_device at the last attempt to arm a device. */
+	/*
+	 * The value of the resource parameter "watchdog_device" at the last
+	 * attempt to arm a device.
+	 */
 	char tried[WATCHDOG_PATH_MAX];
 	struct why failure; /* why the last attempt failed */
 	enum watchdog_verdict verdict;

@@ -64,7 +64,10 @@ struct candidate {
 	 */
 	bool ran_alone;
 	enum defect_kind defect;
-	/* The parameter (decide_loss.h); 0: no loss is allowed. */
+	/*
+	 * The resource parameter "max_lag_bytes": how much WAL a failover may
+	 * lose (decide_loss.h); 0: no loss is allowed.
+	 */
 	uint32_t max_lag_bytes;
 	struct position position; /* lsn 0: unknown */
 	/*
@@ -92,7 +95,11 @@ struct candidate {
 	 * streamed since. Other nodes are preferred.
 	 */
 	bool holds_back;
-	unsigned distance; /* report_location_distance() from the primary */
+	/*
+	 * How far the node's zone is from the primary's: see
+	 * report_location_distance().
+	 */
+	unsigned distance;
 	struct reach reach;
 };
 

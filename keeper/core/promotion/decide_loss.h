@@ -37,7 +37,8 @@ struct loss_facts {
 	 * last.position to the end of its lease.
 	 */
 	int64_t unreported_ms;
-	int64_t most_ms; /* the limit for unreported_ms */
+	/* If unreported_ms exceeds this, no standby may take over. */
+	int64_t most_ms;
 };
 
 enum loss_verdict {

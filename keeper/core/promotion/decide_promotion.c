@@ -107,7 +107,10 @@ spent(const struct promotion_facts *facts, const struct candidate *asking)
 	       !asking->is_primary;
 }
 
-/* A grant adds a rule, and no old rule may be dropped to make room for it. */
+/*
+ * A promotion adds the new primary's rule to the record, and no old rule may be
+ * dropped to make room for it.
+ */
 static bool
 record_full(const struct promotion_facts *facts, const struct candidate *asking)
 {
@@ -289,8 +292,9 @@ static const struct {
 };
 
 /*
- * Condition 1: the candidate is the rule's owner, so it has all commits that it
- * acknowledged.
+ * Condition 1: the candidate is the rule's owner, the primary that used the
+ * rule, and its data was not replaced since. So it still has all commits that
+ * it acknowledged.
  */
 static bool
 is_owner(const struct rule *rule, const struct candidate *asking)

@@ -19,6 +19,13 @@
  * is not satisfied, the verdict names it and the node that prevents the
  * promotion.
  *
+ * Condition 2 uses the position that the owner reports; an owner without a
+ * position is left out of the facts (promotion_facts.c). A crashed primary
+ * normally answers only after it has replayed all its WAL. But if it crashed
+ * before it had completed its first checkpoint as a primary, it answers
+ * earlier with a position that is too low, and condition 2 does not detect
+ * that.
+ *
  * An administrator can accept a loss: a forced promotion ignores the rules, and
  * max_lag_bytes waives an empty rule (decide_loss.h). The first promotion has
  * no rule to check, so all nodes must answer and none may be ahead. A switch of
@@ -84,14 +91,20 @@ struct promotion_facts {
 	 */
 	struct position offer;
 	/*
-	 * The next three members are used only by decide_takeover.h and
-	 * decide_successor.h.
+	 * The next three members only help to choose among safe candidates
+	 * (decide_takeover.h and decide_successor.h).
 	 */
 	unsigned sync_least;
-	/* A primary still runs; the simulation assumes its loss. */
+	/*
+	 * A primary still runs, and these facts describe what would happen if
+	 * it failed now.
+	 */
 	bool has_primary;
 	bool is_loss_recent; /* a primary has reported in the last seconds */
-	/* Used only to explain the verdict to users. */
+	/*
+	 * The standbys that have failed to disconnect from the old primary.
+	 * They are used only to explain the verdict to users.
+	 */
 	unsigned nlaggards;
 	struct promotion_laggard laggards[PARTITION_NODES_MAX];
 };

@@ -68,8 +68,9 @@ is_granted_sooner(const struct rival *other, const struct rival *own)
 
 /*
  * True if the promotion of `own` must wait for replay, while `other` could be
- * promoted much sooner but is sick, defective or marked as last. Without this
- * check, `own` would rank above `other`, and the failover would wait.
+ * promoted much sooner but is ranked low (is_sick, is_last or a defect).
+ * Without this check, `own` would rank above `other`, and the failover would
+ * wait.
  */
 static bool
 need_not_wait(const struct rival *other, const struct rival *own)

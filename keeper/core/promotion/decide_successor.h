@@ -32,10 +32,12 @@ enum standing {
 	STANDING_POSTPONED, /* another node would get its grant much sooner */
 	STANDING_SICK,      /* it would not serve clients well */
 	STANDING_DEFECTIVE, /* another node has a lesser defect */
-	STANDING_LAST,      /* see is_last in candidate.h */
+	/* It is promoted only if no other node can be. */
+	STANDING_LAST,
 	STANDING_REPLAYING, /* another node would end its replay much sooner */
-	STANDING_LAGGING,   /* see lags in candidate.h */
-	STANDING_NEXT,      /* another node in its zone has later WAL */
+	/* It is catching up, far behind the primary, or not synchronous. */
+	STANDING_LAGGING,
+	STANDING_NEXT, /* another node in its zone has later WAL */
 	STANDING_READY,
 };
 

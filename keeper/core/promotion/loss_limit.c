@@ -117,7 +117,10 @@ void
 loss_watch_on_view(struct loss_watch *watch, const struct record *record,
     enum loss_view view, struct moment now)
 {
-	/* During a pause a primary runs without lease and watchdog. */
+	/*
+	 * While promotions are paused, a primary may run without lease and
+	 * watchdog, so nothing bounds what it writes after its last report.
+	 */
 	if (record->paused) {
 		forget_primary(watch);
 	} else if (view == LOSS_VIEW_NONE ||

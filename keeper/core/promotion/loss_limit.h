@@ -44,8 +44,8 @@ struct loss_watch {
 	uint64_t view;
 	struct moment excluded_at;
 	/*
-	 * That view has at some time depended on a quorum device:
-	 * LOSS_VIEW_LENT.
+	 * `view` has at some time needed the vote of a quorum device other than
+	 * GaussHA's own (LOSS_VIEW_LENT).
 	 */
 	bool was_lent;
 };
@@ -61,7 +61,10 @@ enum loss_view {
 	LOSS_VIEW_LENT,
 };
 
-/* Must be called for the reports of all nodes. */
+/*
+ * Remembers the report if it is a primary's. Call it for the reports of all
+ * nodes, because their arrival times reveal a stall of Corosync.
+ */
 void loss_watch_on_report(
     struct loss_watch *watch, const struct report *report, struct moment now);
 
@@ -102,10 +105,17 @@ void loss_limit_facts(const struct database *database, struct moment now,
  */
 uint32_t loss_limit_bytes(const struct database *database, struct moment now);
 
-/* Returns loss_watch_most_ms() for the present lease. */
+/*
+ * Returns how long a lost primary may have committed after its last report if
+ * max_lag_bytes is to allow a takeover: loss_watch_most_ms() for the present
+ * length of the lease.
+ */
 int64_t loss_limit_most_ms(const struct database *database);
 
-/* Must be called for each report of any node. */
+/*
+ * Passes a report to loss_watch_on_report(). Call it for each report of any
+ * node.
+ */
 void loss_limit_on_report(
     struct database *database, const struct report *report, struct moment now);
 

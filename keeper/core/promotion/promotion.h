@@ -35,6 +35,24 @@
  * - A foreign server streams under the name of a standby, and acknowledges in
  *   its place. The keeper detects that only after 10 s (syncrep_facts.h).
  * - A session lowers synchronous_commit for itself. No rule covers its commits.
+ * - A server runs with fsync=off, or a node's data is set back to a disk
+ *   snapshot or a backup (record/rule.h).
+ * - One of two nodes serves alone and commits without a standby (the limit in
+ *   record/record.h).
+ * - An administrator accepts the loss: by a forced promotion, by the parameter
+ *   max_lag_bytes (decide_loss.h), or by a takeover of the other region
+ *   (record/region.h).
+ * - A server was started by hand and has WAL of its own (ran_alone() in
+ *   decide_promotion.c).
+ * - The old primary crashed soon after its promotion, and reports too low a
+ *   position while it recovers (condition 2 in decide_promotion.h).
+ *
+ * doc/developers/safety.md describes most of these limits.
+ *
+ * While every rule requires a standby, this argument does not need the lease,
+ * because the refusals alone stop the old primary's commits. The lease ends its
+ * reads, its virtual IP and its commits under an empty rule, and the quorum
+ * device of two nodes relies on it.
  *
  * Positions are compared by term first, so a commit may be acknowledged only
  * when its standbys have WAL of the primary's present term. A promoted standby
@@ -94,12 +112,13 @@ enum promotion_effect {
 	 * term. */
 	PROMOTION_PROMOTE,
 	/*
-	 * Repeat decide_sync_names() until the grant is confirmed or outdated.
+	 * Check that no other node has been allowed to promote meanwhile.
+	 * Repeat decide_sync_names() until it confirms or denies that.
 	 */
 	PROMOTION_VERIFY,
 	/*
-	 * The promotion is confirmed: start the steps of rule_change.h with
-	 * RULE_CHANGE_FOUND.
+	 * The promotion is confirmed, so set the new primary's synchronous
+	 * standbys: start the steps of rule_change.h with RULE_CHANGE_FOUND.
 	 */
 	PROMOTION_HAND_ON,
 	/* Cancel the promotion, or demote the new primary. */

@@ -299,8 +299,9 @@ position_of(const struct database *database, const struct report *report,
 }
 
 /*
- * True if the standby is in the primary's present rule. With an empty rule this
- * is true for every standby, so that none is ranked lower.
+ * True if the standby is one of the primary's synchronous standbys in the
+ * record. If the primary needs none, this is true for every standby, so that
+ * none is ranked lower.
  */
 static bool
 is_in_rule(const struct database *database, const struct report *report)

@@ -67,7 +67,7 @@ bool promotion_facts_may_improve(const struct database *database,
 void promotion_facts_add_laggards(const struct database *database,
     struct moment now, struct promotion_facts *facts);
 
-/* The highest term that any candidate knows. */
+/* Returns the highest term that any node in facts->candidates has reported. */
 uint64_t promotion_facts_term(const struct promotion_facts *facts);
 
 /*

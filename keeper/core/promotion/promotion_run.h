@@ -78,7 +78,11 @@ struct promotion_run {
 	struct give_way give_way;
 	char cause[HISTORY_CAUSE_MAX];
 	char from[HISTORY_NAME_MAX];
-	struct why why; /* the state or result, for the requester */
+	/*
+	 * What the promotion waits for or why it has ended, as text for the
+	 * agent.
+	 */
+	struct why why;
 };
 
 /* Requests a promotion. Called for an agent, and by the keeper itself for a

@@ -18,7 +18,10 @@
 #include "keeper/services/database/history_entry.h"
 #include "lib/text.h"
 
-/* A grant normally takes less than this; a longer wait is reported. */
+/*
+ * The keepers normally permit a promotion within this time. The status reports
+ * a longer wait.
+ */
 #define USUAL_MS 1000
 /*
  * The status shows a rejected promotion for this long; Pacemaker usually

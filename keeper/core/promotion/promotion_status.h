@@ -43,7 +43,10 @@ bool promotion_status_is_guarded(struct database *database);
  * keeper if the result of an earlier grant is unknown. */
 bool promotion_status_may_have_grant(const struct database *database);
 
-/* Maps the step to the state in database->grant: none, requested or held. */
+/*
+ * Returns whether a node in this step has requested or holds the permission to
+ * promote. The caller stores that in database->grant.
+ */
 enum database_grant promotion_status_grant(enum promotion_step step);
 
 /* The next functions describe a promotion for the history. */

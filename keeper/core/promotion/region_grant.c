@@ -31,8 +31,9 @@ region_grant_begin(const struct database *database, bool is_forced,
 	if (region.own.stance == REGION_LEADS)
 		return;
 	/*
-	 * A cluster whose parameter `regions` was removed keeps its turn
-	 * number, so that it does not displace the other cluster if the two are
+	 * If the resource parameter "regions" was removed, the cluster keeps
+	 * its turn, the number that orders the regions' periods with the
+	 * primary. So it does not displace the other cluster if the two are
 	 * paired again.
 	 */
 	if (!region_state_is_on(database))

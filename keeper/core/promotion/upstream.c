@@ -42,7 +42,8 @@
 #define STALE_MS 30000
 
 /*
- * Returns the candidate's entry, a free one, or the one with the oldest view.
+ * Returns the entry of upstream->calls in which to store this candidate's
+ * request: its previous entry, a free one, or else the oldest.
  */
 static struct upstream_call *
 slot_for(struct upstream *upstream, uint32_t candidate)

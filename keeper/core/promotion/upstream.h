@@ -32,7 +32,10 @@ struct upstream {
 	struct upstream_call calls[PARTITION_NODES_MAX];
 	uint64_t view; /* the view to which the next three fields belong */
 	uint32_t ncalls;
-	/* How many calls this node has answered in its reports. */
+	/*
+	 * How many of the candidates' requests to refuse the old primary this
+	 * node has answered in its reports.
+	 */
 	uint32_t nprocessed;
 	/*
 	 * How many of the candidates' requests will be answered when the

@@ -15,8 +15,8 @@ has_same_members(const struct record *a, const struct record *b)
 }
 
 /*
- * Returns the database whose name sorts first, among those that have ever had a
- * view.
+ * Returns the database whose name sorts first, among those for which the
+ * keepers have ever agreed on a record.
  */
 static const struct database *
 find_first(const struct keeper *keeper)

@@ -90,7 +90,10 @@ bool decide_view_must_promise(
  */
 bool decide_view_all_answered(uint32_t answered, unsigned n, unsigned self);
 
-/* True if this update directly follows the stored record. */
+/*
+ * True if `update` is the next version of the stored record: it belongs to the
+ * same view, and has the next sequence number.
+ */
 bool decide_view_follows(
     const struct stored_state *stored, const struct record *update);
 

@@ -7,7 +7,12 @@
  * cluster survives a further failure. The set changes by one node at a time, in
  * an active view. So any old majority and any new majority have a node in
  * common, and that node knows about the change
- * (tests/simulators/sim/README.md).
+ * (tests/simulators/electorsim/README.md).
+ *
+ * A node may miss several changes, because a group of keepers uses the electors
+ * of the newest record that any member has (decide_view_electors()). A change
+ * begins only after a majority has stored the previous one, so every majority
+ * of an outdated set includes a node that knows a newer set.
  */
 #ifndef KEEPER_CORE_RECORD_ELECTORS_H
 #define KEEPER_CORE_RECORD_ELECTORS_H
@@ -27,7 +32,10 @@ struct electors {
 bool electors_have(const struct electors *electors, uint32_t node);
 bool electors_equal(const struct electors *a, const struct electors *b);
 
-/* Counts the electors that are still in corosync.conf. */
+/*
+ * Returns how many of the nodes in `electors` are still listed in
+ * corosync.conf.
+ */
 unsigned electors_listed(
     const struct electors *electors, const struct partition_verdict *verdict);
 

@@ -25,7 +25,10 @@ struct database;
 struct electors_facts {
 	uint32_t listed;
 	uint32_t electors;
-	/* Members of this view whose record counts: see stored_state.counts. */
+	/*
+	 * The online nodes whose copy of the record counts toward a majority:
+	 * see stored_state.counts.
+	 */
 	uint32_t here;
 	uint32_t stays; /* online for at least BACK_MS */
 	uint32_t lost;  /* offline for at least LOST_MS */

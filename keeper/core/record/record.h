@@ -41,8 +41,12 @@
 #endif
 
 struct record {
-	uint64_t view; /* the view that installed this record; 0: none */
-	uint64_t seq;  /* number of the update in that view */
+	/*
+	 * The number of the view (the group of keepers) that last agreed on
+	 * this record; 0: none.
+	 */
+	uint64_t view;
+	uint64_t seq; /* number of the update in that view */
 	unsigned nmembers;
 	uint32_t members[PARTITION_NODES_MAX]; /* nodes of that view */
 	uint64_t term;                         /* the term of the last grant */
@@ -78,7 +82,7 @@ struct stored_state {
  * is older than, the same as or newer than b. */
 int record_cmp(const struct record *a, const struct record *b);
 
-/* Compares everything except unused entries. */
+/* True if the records are equal, ignoring unused entries of their arrays. */
 bool record_equal(const struct record *a, const struct record *b);
 
 /* True if the record has no grant and no rule, so it protects no commit. */

@@ -51,7 +51,9 @@ enum region_stance {
 struct region {
 	enum region_stance stance;
 	/*
-	 * The turn in which this region leads, or else the other one may lead.
+	 * The number of the turn, a period in which one region has the primary.
+	 * If this region does not lead, it is the turn in which the other
+	 * region may lead.
 	 */
 	uint64_t turn;
 	uint32_t leader; /* node that streams from the other region; or 0 */

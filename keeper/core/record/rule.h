@@ -8,9 +8,22 @@
  * standbys of the set S had it." So any |S| - k + 1 standbys of S include one
  * that has the commit. The safety of a failover rests on this overlap.
  *
+ * A standby "had" a commit if it had flushed the commit's WAL to its disk; the
+ * primary flushes that WAL too before it acknowledges. This requires fsync=on
+ * on all nodes, and synchronous_commit=on or remote_apply.
+ *
  * A rule names the data of a node, not the machine. After a rebuild or a
  * replacement of the disk, the data has a new id (its incarnation), and the
  * node no longer counts for rules that name the old one.
+ *
+ * The rebuilt standby may still acknowledge commits under its old name. That is
+ * safe, because a failover counts it as absent: it is one of the k - 1 standbys
+ * of S that need not answer.
+ *
+ * Within one incarnation, the end of the WAL never moves back, so the owner and
+ * the standbys still have their commits. A disk snapshot, or a backup that is
+ * restored by hand on the same node, keeps the id and breaks this assumption;
+ * no promotion detects that (doc/developers/safety.md, "Snapshots").
  *
  * These are plain values; functions fail only where documented.
  */

@@ -84,7 +84,10 @@ enum view_phase {
 
 struct view {
 	uint32_t self;
-	/* The state on the disk. While the disk fails, it is only in memory. */
+	/*
+	 * This node's record and promise as they are on its disk. While the
+	 * disk fails, they are only in memory.
+	 */
 	struct stored_state stored;
 	struct stored_state writing; /* the pending write, if is_writing */
 	bool is_writing;
@@ -161,7 +164,10 @@ bool view_is_active(const struct view *view);
  */
 const struct electors *view_electors(const struct view *view);
 
-/* True if the view can become active as soon as corosync has quorum. */
+/*
+ * True if the keepers that have greeted have a majority, so that the view can
+ * become active as soon as corosync has quorum.
+ */
 bool view_has_majority(const struct view *view);
 
 /*

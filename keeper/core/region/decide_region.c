@@ -3,8 +3,12 @@
 
 #include <stddef.h>
 
-#define NO_ANSWER      "the other region does not answer"
-#define FIRST_TAKEOVER 3 /* the lowest turn that a takeover can begin */
+#define NO_ANSWER "the other region does not answer"
+/*
+ * The lowest number of a turn (a region's period with the primary) that a
+ * forced takeover can begin.
+ */
+#define FIRST_TAKEOVER 3
 #define NO_TURN        "all terms are used up"
 
 static bool

@@ -29,17 +29,22 @@ struct region_facts {
 	 */
 	bool is_stalled;
 	/*
-	 * A recent notice from the other region has supplied the fields below.
+	 * The other region has recently published its state in a notice, from
+	 * which the fields below are taken.
 	 */
 	bool is_reporting;
 	/*
-	 * That notice was posted after this region last regained its majority
-	 * or server.
+	 * The other region's notice was posted after this region last regained
+	 * its majority or a running server.
 	 */
 	bool is_since_return;
 	struct region other;
 	bool other_is_taking_over, other_is_paused;
-	bool other_is_unconfirmed; /* GaussHA 0.5.0 never reports this */
+	/*
+	 * The other region does not know whether this one has taken over. A
+	 * region that runs GaussHA 0.5.0 never reports this.
+	 */
+	bool other_is_unconfirmed;
 	/*
 	 * The other region has three nodes or more, and only its leader
 	 * receives WAL.
@@ -143,7 +148,8 @@ bool decide_region_has(
     const struct position *own, const struct position *wanted);
 
 /*
- * Returns the turn that this region or the other one offers in a switch, or 0.
+ * Returns the number of the turn (a region's period with the primary) that
+ * either region offers to the other in a planned switch, or 0.
  */
 uint64_t decide_region_offered_turn(const struct region_facts *facts);
 
@@ -166,7 +172,11 @@ bool decide_region_has_led(const struct region *own, uint64_t term);
 struct region_node {
 	uint32_t node;
 	bool must_be_built;
-	bool is_last; /* never_promoted, or its replay is delayed */
+	/*
+	 * The node is chosen only if no other can be: the resource parameter
+	 * "never_promoted" lists it, or its replay is delayed.
+	 */
+	bool is_last;
 	struct position position;
 };
 

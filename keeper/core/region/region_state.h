@@ -26,7 +26,10 @@ struct database;
  */
 #define REGION_AWAY_MS 20000
 
-/* Bits of report.region, which is 0 without the parameter regions. */
+/*
+ * Bits of report.region, which is 0 unless the resource parameter "regions" is
+ * set.
+ */
 enum report_region {
 	REPORT_REGION_KNOWN = 1,
 	REPORT_REGION_CONFIRMED =
@@ -36,7 +39,10 @@ enum report_region {
 	/* The node has removed its promotion score for a switch of regions. */
 	REPORT_REGION_GIVES_WAY = 8,
 	/* The bits below exist since release 0.6.0. */
-	/* The keeper has verified a signed notice. */
+	/*
+	 * The keeper has verified the signature of a notice, in which the other
+	 * region publishes its state.
+	 */
 	REPORT_REGION_VERIFIES = 16,
 	REPORT_REGION_REQUIRES = 32, /* the keeper requires signed notices */
 };
@@ -95,7 +101,11 @@ const struct report *region_state_head(
 bool region_state_primary_has_stopped(
     const struct database *database, struct moment now);
 
-/* Returns the verdict of decide_region_reserve() about that leader. */
+/*
+ * Tells whether a rebuild of `leader`, the node that streams from the other
+ * region, would overwrite this region's last copy of the data: see
+ * decide_region_reserve().
+ */
 struct region_reserve region_state_reserve(
     const struct database *database, uint32_t leader, struct moment now);
 

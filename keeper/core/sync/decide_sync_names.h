@@ -13,6 +13,10 @@
  * recorded primary (keep_closed() in syncrep.c). So a server that is promoted
  * without a grant acknowledges nothing. With mode=lite, neither of them changes
  * the setting.
+ *
+ * Nothing replaces the closed names in that mode. The grant records the rule
+ * that the candidate's own setting stands for (lite.h), and only that setting
+ * keeps a server that is promoted by hand from acknowledging commits.
  */
 #ifndef KEEPER_CORE_SYNC_DECIDE_SYNC_NAMES_H
 #define KEEPER_CORE_SYNC_DECIDE_SYNC_NAMES_H
@@ -128,8 +132,10 @@ unsigned decide_sync_names_probe_factor(unsigned nfailed);
 void decide_sync_names_delay(const struct record *record,
     const struct force_facts *facts, struct why *ret_why);
 
-/* True if an earlier rule of the present primary was empty, so its commits
- * waited for no standby. */
+/*
+ * True if the record still has an earlier rule of the present primary that is
+ * empty, which means that commits waited for no standby.
+ */
 bool decide_sync_names_had_empty_rule(const struct record *record);
 
 /*

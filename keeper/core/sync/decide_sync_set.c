@@ -34,7 +34,10 @@ can_acknowledge(const struct sync_standby *standby)
 	       !standby->building && standby->data.incarnation.id != 0;
 }
 
-/* The present rule names this standby and its current data. */
+/*
+ * True if this standby is synchronous in the record already, and was not
+ * rebuilt since.
+ */
 static bool
 is_present(const struct sync_facts *facts, const struct sync_standby *standby)
 {
@@ -93,7 +96,8 @@ is_outpaced(const struct sync_facts *facts, const struct sync_target *target,
 }
 
 /*
- * Members of the present rule are chosen first, to avoid unnecessary changes.
+ * Standbys that are synchronous already are chosen first, to avoid unnecessary
+ * changes.
  */
 static bool
 stays_member(const struct sync_facts *facts, const struct sync_standby *standby)

@@ -95,7 +95,10 @@ bool decide_barrier_needs_repair(const struct barrier_repair_facts *facts);
  */
 void first_commit_on_writable(struct database *database, struct moment now);
 
-/* Applies decide_barrier_needs_repair() to this node's promotion. */
+/*
+ * True if this node's restarted primary must admit clients although no standby
+ * has all its WAL: see decide_barrier_needs_repair().
+ */
 bool first_commit_needs_repair(
     const struct database *database, struct moment now);
 

@@ -55,8 +55,10 @@ is_elsewhere(const struct lite_sender *sender, const struct lite_standby *of)
 	       strcmp(sender->address, of->address) != 0;
 }
 
-/* Returns a connection that uses this name but is not the known standby, or
- * NULL. */
+/*
+ * Returns a replication connection that uses the application_name `name` but
+ * does not come from `standby`, or NULL.
+ */
 static const struct lite_sender *
 find_impostor(const struct lite_facts *facts, const char *name,
     const struct lite_standby *standby)

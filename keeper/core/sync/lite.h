@@ -88,7 +88,8 @@ struct rearm_facts {
 	const struct record *record; /* of the active view */
 	const char *primary;         /* name of its node */
 	const char *datadir, *names; /* names: synchronous_standby_names */
-	const struct rule *meaning;  /* the rule that the names stand for */
+	/* The rule that decide_lite_rule() derives from `names`. */
+	const struct rule *meaning;
 	/*
 	 * Why the rule `meaning` is empty, or which standby name is used twice;
 	 * or "".

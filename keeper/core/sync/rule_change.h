@@ -40,9 +40,17 @@ enum rule_change_event {
 	RULE_CHANGE_RECORDED, /* every member has stored the update */
 	RULE_CHANGE_REFUSED,  /* the record changed before the update */
 	RULE_CHANGE_NAMED,    /* ALTER SYSTEM and reload returned */
-	RULE_CHANGE_IN_FORCE, /* decide_sync_names_in_force() is true */
-	RULE_CHANGE_UNPROVEN, /* the test commit must be repeated */
-	RULE_CHANGE_PASSED,   /* the standbys have reached the barrier */
+	/*
+	 * The server provably uses only the new setting:
+	 * decide_sync_names_in_force().
+	 */
+	RULE_CHANGE_IN_FORCE,
+	/*
+	 * The test commit, which must prove that commits wait for standbys, has
+	 * failed and must be repeated.
+	 */
+	RULE_CHANGE_UNPROVEN,
+	RULE_CHANGE_PASSED, /* the standbys have reached the barrier */
 	/*
 	 * The barrier can be reached only by standbys that need a rebuild, and
 	 * the old rules forbid that rebuild: decide_rebuild_deadlock().
@@ -61,8 +69,12 @@ enum rule_change_effect {
 	RULE_CHANGE_WATCH_FORCE,
 	/* Read the end of the WAL, then wait until standbys have it. */
 	RULE_CHANGE_READ_BARRIER,
-	RULE_CHANGE_RECORD_NEW,        /* remove all rules but the last */
-	RULE_CHANGE_RECORD_OWNER_ONLY, /* call record_rest_on_owner() */
+	RULE_CHANGE_RECORD_NEW, /* remove all rules but the last */
+	/*
+	 * Record that only the primary has all commits, so that standbys may be
+	 * rebuilt: record_rest_on_owner().
+	 */
+	RULE_CHANGE_RECORD_OWNER_ONLY,
 };
 
 struct rule_change_row {

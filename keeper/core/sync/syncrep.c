@@ -28,8 +28,8 @@
  */
 #define SHORT_MS 10000
 /*
- * Replaces SHORT_MS if no other standby can return soon. A longer wait would
- * only extend the outage.
+ * Commits wait only this long, instead of SHORT_MS, if no other standby can
+ * return soon. A longer wait would only extend the outage.
  */
 #define ALONE_MS 2000
 
@@ -250,7 +250,11 @@ is_bypass_recorded(const struct record *record)
 /* How the server's synchronous_standby_names relates to the record's last rule.
  */
 enum naming {
-	NAMING_UNKNOWN, /* the name of a standby is unknown */
+	/*
+	 * The needed value is unknown, as when a standby has not reported its
+	 * application_name.
+	 */
+	NAMING_UNKNOWN,
 	NAMING_OUTDATED,
 	NAMING_DONE,
 };
@@ -395,9 +399,9 @@ set_names(struct database *database, struct moment now)
 	syncrep->is_named = false;
 	request.from_nothing = decide_sync_names_had_empty_rule(record);
 	/*
-	 * A new primary first sets the names without the proof that they are in
-	 * force, so that clients need not wait for the proof. A second request
-	 * follows.
+	 * A new primary first sets synchronous_standby_names without the proof
+	 * that the server uses the new value, so that clients need not wait. A
+	 * second request provides the proof.
 	 */
 	request.prove = request.from_nothing || !syncrep->is_unproven;
 	if (request.from_nothing)
@@ -609,8 +613,8 @@ advance_idle(struct database *database, struct moment now)
 
 	if (record->spent && may_try(database, now)) {
 		/*
-		 * record.spent is left over from a failover in mode=lite: clear
-		 * it.
+		 * In mode=lite, record.spent forbids a second automatic
+		 * failover. The mode is now "full", so clear the flag.
 		 */
 		record_changed(database, clear_spent, now);
 	} else if (sync_settings_repair_is_open(database) &&
@@ -870,8 +874,9 @@ syncrep_tick(struct database *database, struct moment now)
 	syncrep_facts_watch(database, now);
 	verdict = syncrep_facts_verdict(database);
 	/*
-	 * Both timers also start anew after a restart of the keeper, because
-	 * the new keeper has no reports about the standbys yet.
+	 * The timers short_since and stray_since also start anew after a
+	 * restart of the keeper, because the new keeper has no reports about
+	 * the standbys yet.
 	 */
 	if (!is_primary || !moment_is_set(database->syncrep.short_since) ||
 	    syncrep_facts_shortage(database, NULL) == NULL)

@@ -118,7 +118,10 @@ struct syncrep {
 	bool is_probing;
 	/* Test commits that have failed since a rule last came into force. */
 	unsigned nprobes_failed;
-	/* When the database worker last answered such a request. */
+	/*
+	 * When the database worker last answered a request to set
+	 * synchronous_standby_names.
+	 */
 	struct moment answered_at;
 	/*
 	 * The keeper has not set synchronous_standby_names on the new primary
@@ -154,7 +157,11 @@ struct syncrep {
 		struct moment at;
 	} streamed[PARTITION_NODES_MAX]; /* when each standby last streamed */
 	struct duplicate_names duplicate_names;
-	struct why why; /* the reason for the wanted rule, or for its delay */
+	/*
+	 * Why the synchronous standbys are to be changed, or why that change is
+	 * delayed.
+	 */
+	struct why why;
 };
 
 /*

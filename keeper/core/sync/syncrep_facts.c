@@ -182,7 +182,7 @@ syncrep_duplicate_address(
  * A standby stays synchronous if its stream is interrupted for less than this.
  */
 #define STREAM_GRACE_MS 2000
-/* A standby that lags by more than this is not added to the rule yet. */
+/* A standby that lags by more than this is not made synchronous yet. */
 #define SYNC_LAG_BYTES (UINT64_C(16) * 1024 * 1024)
 
 static void
@@ -317,7 +317,10 @@ init_sync_facts(const struct database *database, struct sync_facts *facts)
 	facts->least = is_first ? 0 : of->sync_least;
 }
 
-/* Adds members of the rule that have not reported since this keeper started. */
+/*
+ * Adds to the facts the synchronous standbys whose keepers have not reported
+ * since this keeper started.
+ */
 static void
 add_unreported(const struct peers *peers, struct sync_facts *facts)
 {
@@ -509,9 +512,10 @@ syncrep_facts_of_deadlock(const struct database *database, struct moment now,
 }
 
 /*
- * A standby's incarnation is filled in only while its keeper reports and no
- * foreign server uses its name. Without an incarnation, the standby does not
- * count for the barrier.
+ * A standby's incarnation (the id of its data) is filled in only while its
+ * keeper reports and no foreign server uses its name. Without that id, the
+ * standby's flushed position does not count when the primary changes its
+ * synchronous standbys.
  */
 void
 syncrep_facts_of_force(const struct database *database, struct moment now,

@@ -94,7 +94,10 @@ void syncrep_facts_of_deadlock(const struct database *database,
 const struct rule_group *syncrep_facts_shortage(
     const struct database *database, unsigned *ret_streaming);
 
-/* Calls decide_sync_names() with the present facts. */
+/*
+ * Returns which value synchronous_standby_names must have on this node now: see
+ * decide_sync_names().
+ */
 enum sync_names_verdict syncrep_facts_verdict(const struct database *database);
 
 #endif
