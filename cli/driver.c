@@ -127,6 +127,7 @@ struct drive {
 	bool is_dry;
 	/* The command has failed midway, and must be repeated. */
 	bool is_halfway;
+	bool must_finish; /* an act with that flag has begun */
 	unsigned nrepeats;
 	/*
 	 * When the last wait began, or when the command began if it has not
@@ -304,6 +305,7 @@ act(struct drive *drive, const struct driver_step *step, struct why *why)
 		return why_fail(why,
 		    "the last step has had no effect: see crm_mon and gaussha check");
 	drive->has_acted = has_changed = true;
+	drive->must_finish |= step->must_finish;
 	drive->is_confirmed = false;
 	advise(drive, step);
 	note(drive, event_of_act(drive->command));
@@ -409,7 +411,7 @@ driver_reach(const struct driver_command *command, void *state,
 	depth++;
 	is_done = may_begin(&drive, why) && reach_goal(&drive, why);
 	depth--;
-	if (!drive.is_halfway)
+	if (!drive.is_halfway && (is_done || !drive.must_finish))
 		note(
 		    &drive, is_done ? UNFINISHED_IS_DONE : UNFINISHED_GIVES_UP);
 	(void)fflush(stdout);

@@ -63,6 +63,9 @@ struct driver_step {
 	/* After this step, call decide() without calling observe() first. */
 	bool keeps_facts;
 	bool is_last; /* the command is done after this step */
+	/* From this act on, any failure and any declined question leave the
+	 * command unfinished. */
+	bool must_finish;
 
 	/*
 	 * The following members apply to a step with the verdict DRIVER_WAIT.

@@ -430,7 +430,8 @@ main(int argc, char **argv)
 	language_init();
 	progress_init();
 	interrupt_catch();
-	if (!cluster_lock_is_inherited())
+	if (!cluster_lock_is_inherited() &&
+	    (argc < 2 || !remote_server_has(argv[1])))
 		unfinished_init(argc, argv);
 	status = run_command(argc, argv);
 	if (status != 0 && arguments_find_full_width(argc - 1, argv + 1, &why))

@@ -198,6 +198,9 @@ fi
   this for an older setup.
 - backup list shows the times that restore --to accepts. A restore no longer
   hangs at its stop, and reads zones by name.
+- A restore shows each node's part and the clients' waits before it asks. The
+  answer, and --yes, also deletes the former data of nodes without room. It
+  handles mount points, and can be finished from any node.
 - A running primary is stopped only for a successor that has shown that it
   lacks the same trouble. Otherwise it stays, or is restarted once.
 - status, switchover and Pacemaker's scores name the same successor, which

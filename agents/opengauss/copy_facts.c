@@ -283,11 +283,11 @@ free_elsewhere_mb(const struct instance *instance, const char *tablespaces)
 
 static void
 walk_own_files(const struct instance *instance, const void *argument,
-    struct moment deadline, void *ret_files)
+    struct moment deadline, void *ret_room)
 {
 	(void)argument;
 	(void)deadline;
-	data_files_walk(instance, ret_files);
+	data_files_measure_room(instance, ret_room);
 }
 
 static void
@@ -295,16 +295,21 @@ measure_room(const struct instance *instance, struct moment deadline,
     struct repair_inspection *inspection)
 {
 	struct copy_facts *copy = &inspection->copy;
-	struct data_files own;
+	struct data_room own;
 	struct statvfs fs;
 
 	if (statvfs(instance->datadir, &fs) == 0)
 		copy->free_mb = free_mb(&fs) + free_elsewhere_mb(instance,
 						   inspection->tablespaces);
-	if (!inspection->is_empty && !decide_copy_fits_free_room(copy) &&
-	    owner_call(
+	if (inspection->is_empty ||
+	    (decide_copy_fits_free_room(copy) &&
+		inspection->tablespaces[0] == '\0') ||
+	    !owner_call(
 		instance, walk_own_files, NULL, deadline, &own, sizeof(own)))
-		copy->own_mb = own.mb + own.wal_mb;
+		return;
+	copy->own_mb = own.mb + own.wal_mb;
+	copy->has_short_disk =
+	    own.is_own_disk_short != 0 || own.is_other_disk_short != 0;
 }
 
 struct place_search {

@@ -3,12 +3,7 @@
 
 #include <string.h>
 
-/*
- * Space for the WAL of a new copy: WAL_LEAST_MB at least, and WAL_SPACE_MB if
- * the old data is kept as well.
- */
-#define WAL_LEAST_MB 48
-#define WAL_SPACE_MB 512
+#include "gauss/decide_room.h"
 
 /*
  * Decides whether the source is fit to be copied. A node without data may copy
@@ -37,7 +32,7 @@ judge_source(const struct copy_facts *facts, bool has_data)
 static bool
 fits_into(const struct copy_facts *facts, uint64_t room_mb)
 {
-	return room_mb >= (uint64_t)facts->needed_mb + WAL_LEAST_MB;
+	return room_mb >= decide_room_least_mb(facts->needed_mb);
 }
 
 enum copy_verdict
@@ -79,10 +74,8 @@ decide_copy_fits_free_room(const struct copy_facts *facts)
 bool
 decide_copy_fits_beside(const struct copy_facts *facts)
 {
-	uint64_t needed_mb = facts->needed_mb;
-
-	return needed_mb != 0 &&
-	       facts->free_mb >= needed_mb + needed_mb / 4 + WAL_SPACE_MB;
+	return facts->needed_mb != 0 && !facts->has_short_disk &&
+	       facts->free_mb >= decide_room_beside_mb(facts->needed_mb);
 }
 
 void

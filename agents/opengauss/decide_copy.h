@@ -34,10 +34,12 @@ struct copy_facts {
 	struct why size_error; /* why needed_mb is unknown, or "" */
 	unsigned free_mb;
 	/*
-	 * The size of this node's present data; 0 if the copy fits into
+	 * The size of this node's present data; may be 0 if the copy fits into
 	 * free_mb.
 	 */
 	unsigned own_mb;
+	/* One of several disks cannot hold its present data a second time. */
+	bool has_short_disk;
 	/*
 	 * Why the directory for the WAL or for a tablespace cannot be used on
 	 * this node, such as a missing mount; "" if all can.

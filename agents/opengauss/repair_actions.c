@@ -62,6 +62,8 @@ has_space_for_copy(const struct copy_facts *copy, struct why *why)
 {
 	if (decide_copy_fits_beside(copy))
 		return true;
+	if (copy->has_short_disk)
+		return why_fail(why, "one of its disks is too full");
 	return why_fail(why, "%u MB are free, the primary has %u MB",
 	    copy->free_mb, copy->needed_mb);
 }

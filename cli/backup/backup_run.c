@@ -29,12 +29,27 @@
  */
 #define LOCK_MS 10000
 
+static bool
+is_being_copied(const struct status_database *database)
+{
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next)
+		if (status_lookup_is_online(node) &&
+		    (node->building || node->wants_build))
+			return true;
+	return false;
+}
+
+/* A backup would slow down a rebuild, for which commits may be waiting. */
 static enum backup_role
 role_of(const struct selection *selection, const struct status_node *self)
 {
 	struct run_node node = command_run_node_of(self);
 	int chosen = command_run_is_here(selection, RUN_ANY, NULL);
 
+	if (chosen > 0 && node.is_primary &&
+	    is_being_copied(selection->database))
+		return BACKUP_ROLE_PRIMARY;
 	if (chosen != 0)
 		return chosen > 0 ? BACKUP_ROLE_CHOSEN : BACKUP_ROLE_NONE;
 	if (node.is_standby)

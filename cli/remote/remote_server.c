@@ -15,6 +15,8 @@
 #include "cli/remote/envelope.h"
 #include "cli/remote/unfinished.h"
 #include "cli/restore/restore_last_wal.h"
+#include "cli/restore/restore_nodes.h"
+#include "cli/restore/restore_part.h"
 #include "cli/settings/settings_part.h"
 #include "cli/terminal/language.h"
 #include "cli/upgrade/upgrade_node.h"
@@ -28,6 +30,9 @@ static const struct envelope_command *const commands[] = {
 	&copy_list_command,
 	&pooler_guard_command,
 	&restore_last_wal_command,
+	&restore_nodes_keep_command,
+	&restore_nodes_survey_command,
+	&restore_part_command,
 	&settings_part_change,
 	&settings_part_list,
 	&tolerate_node_command,

@@ -38,6 +38,8 @@
  * (goes_on) is ignored after this time, when the cluster has long finished.
  */
 #define GOES_ON_S 3600
+#define PINS_MAX  2
+#define WORDS_MAX 32
 
 /*
  * The commands in one row finish or undo each other, so they share one record
@@ -233,6 +235,12 @@ static struct {
 	 */
 	char line[UNFINISHED_LINE_MAX];
 	unsigned group;
+	int argc;
+	char *const *argv;
+	unsigned npins;
+	struct {
+		const char *typed, *meant;
+	} pins[PINS_MAX];
 	char text[TEXT_MAX]; /* the mark; "" before the first change */
 	char former[PLACES][TEXT_MAX];
 	bool is_stored[PLACES];
@@ -256,6 +264,38 @@ unfinished_init(int argc, char *const argv[])
 {
 	unfinished_write_line(argc, argv, own.line);
 	own.group = group_of(argc > 1 ? argv[1] : "");
+	own.argc = argc;
+	own.argv = argv;
+}
+
+static void
+pin_word(const char *word, char ret_word[UNFINISHED_LINE_MAX])
+{
+	const char *equals = word[0] == '-' ? strchr(word, '=') : NULL;
+	const char *value = equals != NULL ? equals + 1 : word;
+	const int noption = (int)(value - word);
+
+	for (unsigned i = 0; i < own.npins; i++)
+		if (strcmp(value, own.pins[i].typed) == 0)
+			value = own.pins[i].meant;
+	snprintf(ret_word, UNFINISHED_LINE_MAX, "%.*s%s", noption, word, value);
+}
+
+void
+unfinished_pin(const char *typed, const char *meant)
+{
+	static char words[WORDS_MAX][UNFINISHED_LINE_MAX];
+	char *argv[WORDS_MAX];
+
+	if (own.argc == 0 || own.argc > WORDS_MAX || own.npins == PINS_MAX)
+		return;
+	own.pins[own.npins].typed = typed;
+	own.pins[own.npins++].meant = meant;
+	for (int i = 0; i < own.argc; i++) {
+		pin_word(own.argv[i], words[i]);
+		argv[i] = words[i];
+	}
+	unfinished_write_line(own.argc, argv, own.line);
 }
 
 static void
@@ -423,6 +463,18 @@ unfinished_has(const char *command)
 	read_marks(&marks);
 	return marks.text[IN_CLUSTER][group_of(command)][0] != '\0' ||
 	       marks.text[ON_NODE][group_of(command)][0] != '\0';
+}
+
+bool
+unfinished_was_begun_on(const char *command, const char *node)
+{
+	static struct marks marks;
+	struct unfinished mark;
+
+	read_marks(&marks);
+	return unfinished_parse(
+		   marks.text[IN_CLUSTER][group_of(command)], &mark) &&
+	       strcmp(mark.node, node) == 0;
 }
 
 bool

@@ -8,8 +8,7 @@
  * A mark is a cluster property, or a local file if the command changes only
  * this node or Pacemaker is not running.
  *
- * Marks are only displayed.  No command needs one to resume, so a failure to
- * write one is ignored.
+ * No command needs a mark to resume, so a failure to write one is ignored.
  */
 #ifndef CLI_REMOTE_UNFINISHED_H
 #define CLI_REMOTE_UNFINISHED_H
@@ -46,6 +45,10 @@ void unfinished_describe(const struct unfinished *mark, struct why *ret_what,
  * A command that another command has started does not call this function.
  */
 void unfinished_init(int argc, char *const argv[]);
+
+/* Replaces an argument, or the value of an option, that would mean something
+ * else later or on another node.  meant must stay valid. */
+void unfinished_pin(const char *typed, const char *meant);
 
 enum unfinished_event {
 	/* The command is about to run a step that changes the cluster. */
@@ -87,10 +90,10 @@ void unfinished_check(struct findings *findings);
  */
 bool unfinished_has(const char *command);
 
-/*
- * Removes the records of all interrupted commands. Returns false and sets *why
- * on failure.
- */
+bool unfinished_was_begun_on(const char *command, const char *node);
+
+/* Removes the marks of all interrupted commands. Returns false and sets *why on
+ * failure. */
 bool unfinished_forget(struct why *why);
 
 /*

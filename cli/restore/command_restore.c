@@ -4,6 +4,7 @@
  * replaces the data of all nodes with it. decide_restore.h has the steps.
  */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -11,9 +12,14 @@
 #include "cli/backup/backup_owner.h"
 #include "cli/driver.h"
 #include "cli/follow.h"
+#include "cli/remote/unfinished.h"
+#include "cli/restore/restore_datadir.h"
 #include "cli/restore/restore_follow.h"
+#include "cli/restore/restore_nodes.h"
 #include "cli/restore/restore_observe.h"
+#include "cli/restore/restore_part.h"
 #include "cli/restore/restore_proof.h"
+#include "cli/restore/restore_question.h"
 #include "cli/restore/restore_recovery.h"
 #include "cli/restore/restore_result.h"
 #include "cli/restore/restore_tablespaces.h"
@@ -26,10 +32,11 @@
 #include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/owner.h"
+#include "gauss/programs/process.h"
 #include "gauss/wal/wal_files.h"
-#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
+#include "lib/text.h"
 
 struct restore_state {
 	struct restore_order order;
@@ -39,6 +46,10 @@ struct restore_state {
 	enum restore_action last; /* that this attempt has begun */
 	bool was_asked;           /* before the recovery */
 	struct moment promoted;
+	struct restore_plan plan;
+	/* The plan is made once after each act, so an answer refers to it. */
+	bool has_plan, is_planned;
+	bool may_delete; /* of a part's request */
 };
 
 /* A shutdown writes all dirty pages. */
@@ -94,7 +105,7 @@ start_everywhere(const struct restore *restore, struct why *why)
 }
 
 static bool
-supersede_others(const struct restore *restore, struct why *why)
+supersede_others(struct restore *restore, struct why *why)
 {
 	char value[16];
 	const char *const argv[] = { "crm_resource", "--resource",
@@ -102,6 +113,7 @@ supersede_others(const struct restore *restore, struct why *why)
 		"--parameter-value", value, NULL };
 
 	snprintf(value, sizeof(value), "%u", restore->mark.time_s);
+	restore->resource.restored_s = restore->mark.time_s;
 	return run_step(argv, why);
 }
 
@@ -115,6 +127,8 @@ keep_present(const struct restore *restore, struct why *why)
 
 	if (restore->facts.is_in_place)
 		return true;
+	if (restore->facts.is_inside || restore->facts.is_copied_in)
+		return restore_datadir_empty(present, why);
 	kept_directory_name(present->datadir, restore->mark.time_s, path);
 	if (owner_file_exists(present, present->datadir)) {
 		if (!kept_directory_move(present, path, why))
@@ -161,6 +175,102 @@ note_target(const struct restore_state *state)
 		    state->restore.mark.time_s, result->log.target_s);
 }
 
+/* Hours may have passed since the plan was made. */
+static bool
+may_give_up(
+    const struct restore_state *state, bool *ret_copies, struct why *why)
+{
+	static struct restore_plan now;
+
+	now = state->plan;
+	if (!restore_nodes_survey(&state->restore, &now, why) ||
+	    !decide_restore_plan(&now, why))
+		return false;
+	*ret_copies = now.members[0].fate == FATE_COPIED;
+	return now.members[0].fate != FATE_DELETED ||
+	       (state->progress.is_part
+		       ? state->may_delete
+		       : state->plan.members[0].fate == FATE_DELETED) ||
+	       why_fail(why, "the room on this node has changed meanwhile");
+}
+
+static bool
+give_up_present(const struct restore_state *state, struct why *why)
+{
+	const struct restore *restore = &state->restore;
+	const struct instance *present = &restore->present;
+	char path[KEPT_DIRECTORY_MAX];
+	bool ok, copies = false;
+
+	if (!restore->facts.is_given_up && !may_give_up(state, &copies, why))
+		return false;
+	if (process_runs_server(present))
+		return why_fail(
+		    why, "a server still runs in %.300s", present->datadir);
+	kept_directory_name(present->datadir, (unsigned)time(NULL), path);
+	if (copies)
+		progress_begin_logged(
+		    "waiting for %s to copy its former data", restore->node);
+	else
+		progress_begin_logged("deleting the former data");
+	ok = restore_unpack_forget(present, why) &&
+	     restore_datadir_give_up(present, copies ? path : NULL, why);
+	progress_end();
+	if (ok && copies)
+		output_line_format(stdout, "%s: its former data is in %s",
+		    restore->node, path);
+	return ok;
+}
+
+/* Inside the data directory, the mark commits the restore, and RESTORE_START
+ * moves the files. */
+static bool
+move_restored(const struct restore *restore, struct why *why)
+{
+	const struct instance *present = &restore->present;
+	const struct instance *restored = &restore->restored;
+	const struct restore_facts *facts = &restore->facts;
+	bool ok;
+
+	if (facts->is_in_place)
+		return true;
+	if (!restore_tablespaces_make_way(restore, why))
+		return false;
+	if (!facts->is_inside && !facts->is_copied_in)
+		return kept_directory_move(restored, present->datadir, why);
+	progress_begin_logged(
+	    "moving the restored data into the data directory");
+	ok = (facts->is_inside ||
+		 restore_datadir_take(present, restored, why)) &&
+	     (!facts->has_time || restore_unpack_note_time(restore, why)) &&
+	     restore_mark_write(present, &restore->mark, why) &&
+	     (facts->is_inside || restore_datadir_drop(present, restored, why));
+	progress_end();
+	return ok;
+}
+
+/* Does the steps up to the question, or those after it, on the plan's host. */
+static bool
+act_elsewhere(struct restore_state *state, struct why *why)
+{
+	const char *host = state->plan.members[state->plan.host].name;
+	struct restore_request request = restore_request_of(&state->restore);
+	struct restore_outcome outcome;
+
+	request.is_confirmed = state->last == RESTORE_START;
+	request.may_delete =
+	    state->plan.members[state->plan.host].fate == FATE_DELETED;
+	state->promoted = moment_now();
+	if (state->last == RESTORE_ACCEPT || state->last == RESTORE_PROMOTE)
+		return true;
+	if (!restore_part_ask(&request, host, &outcome, why))
+		return false;
+	TEXT_COPY(state->result.log.last_commit, outcome.last_commit);
+	why_set(&state->progress.missed, "%s", outcome.missed);
+	state->plan.amounts.mb_per_s = outcome.mb_per_s;
+	return restore_observe(&state->order, &state->restore, why);
+}
+
 static bool
 act(void *context, const struct driver_step *step, struct why *why)
 {
@@ -168,32 +278,43 @@ act(void *context, const struct driver_step *step, struct why *why)
 	struct restore *restore = &state->restore;
 
 	state->last = step->action;
+	state->is_planned = false;
+	if (state->progress.is_elsewhere && state->last <= RESTORE_PROMOTE)
+		return act_elsewhere(state, why);
 	switch (state->last) {
 	case RESTORE_DISCARD:
 		output_line_format(stdout, "Deleting the earlier attempt in %s",
 		    restore->restored.datadir);
 		return restore_unpack_discard(restore, why);
+	case RESTORE_ARCHIVE:
+		(void)restore_unpack_complete_archive(restore);
+		break;
+	case RESTORE_GIVE_UP:
+		return give_up_present(state, why);
 	case RESTORE_UNPACK:
 		return restore_unpack(restore, why);
 	case RESTORE_RECOVER:
 	case RESTORE_ACCEPT:
 		return restore_recovery_run(restore, why);
+	case RESTORE_HALT:
 	case RESTORE_STOP:
 		return stop_everywhere(restore, why);
 	case RESTORE_MARK:
 		return restore_recovery_finish(restore, why) &&
 		       write_mark(restore, why);
 	case RESTORE_KEEP:
-		return keep_present(restore, why);
+		return (!restore->facts.is_copied_in ||
+			   give_up_present(state, why)) &&
+		       keep_present(restore, why);
 	case RESTORE_SUPERSEDE:
 		return supersede_others(restore, why);
 	case RESTORE_MOVE:
-		return restore->facts.is_in_place ||
-		       (restore_tablespaces_make_way(restore, why) &&
-			   kept_directory_move(&restore->restored,
-			       restore->present.datadir, why));
+		return move_restored(restore, why);
 	case RESTORE_START:
-		return restore_tablespaces_install(restore, why) &&
+		return (!(restore->facts.is_inside ||
+			    restore->facts.is_copied_in) ||
+			   restore_datadir_fill(&restore->present, why)) &&
+		       restore_tablespaces_install(restore, why) &&
 		       start_everywhere(restore, why) &&
 		       restore_unpack_retire(&restore->present, why);
 	case RESTORE_PROMOTE:
@@ -202,11 +323,15 @@ act(void *context, const struct driver_step *step, struct why *why)
 		state->promoted = moment_now();
 		note_target(state);
 		break;
+	case RESTORE_ORDER:
+		state->plan.members[step->target].is_ordered = true;
+		return restore_follow_order(
+		    restore, &state->plan.members[step->target], why);
 	case RESTORE_REPORT:
 		if (state->progress.rebuilds == REBUILDS_DONE)
 			follow_print_progress(
 			    state->promoted, &state->progress.awaited);
-		restore_follow_print_kept(restore);
+		restore_follow_print_kept(restore, &state->plan);
 		break;
 	case RESTORE_NOTHING:
 		break;
@@ -230,6 +355,116 @@ observe_recovery(struct restore_state *state, struct why *why)
 	return true;
 }
 
+static bool
+is_within(const char *path, const char *directory)
+{
+	const size_t n = strlen(directory);
+
+	return strncmp(path, directory, n) == 0 && path[n] == '/';
+}
+
+/* Finds the backup.  The command works inside the data directory if the backup
+ * cannot be unpacked beside it, or could not replace it from there. */
+static bool
+observe_source(struct restore_state *state, struct why *why)
+{
+	struct restore_amounts *amounts = &state->plan.amounts;
+	struct restore *restore = &state->restore;
+	const struct restore_facts *facts = &restore->facts;
+	const struct backup_place *place = &restore->source.place;
+	struct restore_source source;
+	bool fits = true;
+
+	if (!restore_source_find(restore, &restore->source, why) ||
+	    (facts->is_empty && !restore_unpack_measure(
+				    restore, &amounts->backup_mb, &fits, why)))
+		return false;
+	source = restore->source;
+	amounts->replay_mb = source.replay_mb;
+	amounts->mb_per_s = source.mb_per_s;
+	if (facts->is_own && facts->is_empty && !facts->is_inside &&
+	    state->last < RESTORE_ARCHIVE &&
+	    owner_file_exists(&restore->present, facts->datadir) &&
+	    (!fits || facts->obstacle[0] != '\0')) {
+		state->order.is_inside = true;
+		if (!restore_observe(&state->order, restore, why))
+			return false;
+		restore->source = source;
+	}
+	if (facts->is_inside && (is_within(place->catalog, facts->datadir) ||
+				    is_within(place->archive, facts->datadir)))
+		return why_fail(why,
+		    "the backups or the archive are inside %.300s, which this restore must empty: move them away",
+		    facts->datadir);
+	return !facts->is_inside ||
+	       restore_recovery_suits_path(facts->directory, why);
+}
+
+static bool
+observe_directory(struct restore_state *state, struct why *why)
+{
+	struct restore_progress *progress = &state->progress;
+	const struct restore_facts *facts = &state->restore.facts;
+	struct why reason;
+
+	progress->no_backup.text[0] = progress->missed.text[0] = '\0';
+	progress->recovery = RECOVERY_START;
+	progress->has_failed = false;
+	if (facts->has_time && state->last < RESTORE_UNPACK &&
+	    !observe_source(state, &reason))
+		progress->no_backup = reason;
+	return (facts->has_time && !facts->is_unpacked) ||
+	       observe_recovery(state, why);
+}
+
+/* The first survey also finds the node that has begun this restore. */
+static bool
+survey_nodes(struct restore_state *state, struct why *why)
+{
+	struct restore_progress *progress = &state->progress;
+	struct restore_plan *plan = &state->plan;
+
+	if (!restore_nodes_survey(&state->restore, plan, why))
+		return false;
+	if (!state->has_plan && !progress->is_part)
+		plan->host = decide_restore_host(
+		    plan, state->order.has_time, unfinished_has("restore"));
+	state->has_plan = true;
+	progress->is_elsewhere = plan->host != 0;
+	progress->has_replaced_there =
+	    plan->members[plan->host].survey.has_replaced;
+	return true;
+}
+
+static void
+make_plan(struct restore_state *state)
+{
+	const struct restore *restore = &state->restore;
+	const struct cib_count *least = &restore->resource.sync_least;
+	struct restore_plan *plan = &state->plan;
+	struct why reason;
+
+	plan->is_inside = (plan->host == 0 && restore->facts.is_inside) ||
+			  plan->members[plan->host].survey.is_copied_in;
+	plan->is_recovered = state->last == RESTORE_RECOVER ||
+			     plan->members[plan->host].survey.has_replaced;
+	plan->sync_least = least->is_set ? least->value : 1;
+	state->is_planned = true;
+	state->progress.no_plan.text[0] = '\0';
+	if (!decide_restore_plan(plan, &reason))
+		state->progress.no_plan = reason;
+}
+
+/* A plan that was confirmed stays. */
+static bool
+needs_plan(const struct restore_state *state)
+{
+	return !state->is_planned &&
+	       (state->last <= RESTORE_DISCARD ||
+		   (state->last == RESTORE_RECOVER && !state->was_asked &&
+		       !state->progress.is_part));
+}
+
 /* The backups' storage may hang, so it is not read once the result is accepted.
  * The term is final only after the stop. */
 static bool
@@ -238,11 +473,11 @@ observe(void *context, struct why *why)
 	struct restore_state *state = context;
 	struct restore_progress *progress = &state->progress;
 	struct restore *restore = &state->restore;
-	const struct restore_facts *facts = &restore->facts;
 	struct why reason;
+	bool plans;
 
 	if (state->last >= RESTORE_PROMOTE) {
-		restore_follow_rebuilds(restore, progress);
+		restore_follow_rebuilds(restore, &state->plan, progress);
 		return true;
 	}
 	if (!restore_observe(&state->order, restore, why)) {
@@ -250,116 +485,113 @@ observe(void *context, struct why *why)
 			why_prefix(why, "%s", progress->way_back.text);
 		return false;
 	}
-	if (state->last >= RESTORE_ACCEPT ||
-	    decide_restore(facts, &reason) != RESTORE_BEGINS)
+	if (state->last >= RESTORE_ACCEPT)
 		return true;
-	*progress = (struct restore_progress){ 0 };
 	why_set(&progress->way_back,
 	    "nothing is restored yet; run the command again, or pcs resource enable %s to keep the present data",
 	    clone_of(restore));
-	if (facts->has_time && state->last < RESTORE_UNPACK &&
-	    !restore_source_find(restore, &restore->source, &reason))
-		progress->no_backup = reason;
-	return (facts->has_time && !facts->is_unpacked) ||
-	       observe_recovery(state, why);
+	plans = needs_plan(state);
+	if (plans && !survey_nodes(state, why))
+		return false;
+	if (!progress->is_elsewhere &&
+	    decide_restore(&restore->facts, &reason) == RESTORE_BEGINS &&
+	    !observe_directory(state, why))
+		return false;
+	if (plans)
+		make_plan(state);
+	return true;
 }
 
+/* A part ends before the question, or after the promotion. */
 static struct driver_step
 decide(
     const void *context, const struct driver_attempt *attempt, struct why *why)
 {
 	const struct restore_state *state = context;
+	const struct restore_progress *progress = &state->progress;
+	const struct driver_step step =
+	    decide_restore_step(&state->restore.facts, progress, attempt, why);
 
-	return decide_restore_step(
-	    &state->restore.facts, &state->progress, attempt, why);
+	if (progress->is_part &&
+	    (progress->is_confirmed ? attempt->last.action == RESTORE_PROMOTE
+				    : step.verdict == DRIVER_ACT &&
+					  step.action >= RESTORE_ACCEPT)) {
+		why->text[0] = '\0';
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	}
+	return step;
 }
 
 static void
-print_plan(const struct restore *restore)
+pose_question(struct restore_state *state, struct driver_question *question)
 {
-	language_line(stdout,
-	    "%s will be stopped on all nodes, and %s becomes the primary with that data.",
-	    restore->resource.name, restore->node);
-	language_line(stdout,
-	    "All later commits are lost, also those that clients make until the stop.");
-	language_line(stdout,
-	    "The other nodes keep their data in a copy, and are rebuilt from %s.",
-	    restore->node);
-	(void)fflush(stdout);
-}
-
-static void
-fill_question(
-    const struct restore_state *state, struct driver_question *question)
-{
-	const struct restore *restore = &state->restore;
-	const char *last_commit = state->result.log.last_commit;
-	struct summary *summary = &question->summary;
-
-	phrase_set(question->text, sizeof(question->text),
-	    "Restore %s on all nodes? Type the name of this node, %s:",
-	    restore->resource.name, restore->node);
-	question->word = restore->node;
-	why_set(&question->declined,
-	    "not confirmed: nothing was done to the cluster" SUMMARY_YES_HINT);
-	summary_add(summary, "Action", "replace %s with %s",
-	    restore->resource.name, restore->restored.datadir);
-	summary_add(summary, "Nodes",
-	    "%s becomes the primary, and the others copy its data",
-	    restore->node);
-	summary_add(summary, "Clients",
-	    "are disconnected; writes may wait until a standby has its copy");
-	if (last_commit[0] == '\0')
-		summary_add(summary, "Data",
-		    "all commits after those in that directory are lost");
-	else if (state->progress.missed.text[0] != '\0')
-		summary_add(summary, "Data",
-		    "the target was missed; all commits after %s are lost",
-		    last_commit);
-	else
-		summary_add(summary, "Data", "all commits after %s are lost",
-		    last_commit);
-	if (restore->facts.is_in_place)
-		summary_add(summary, "Undo",
-		    "restore the copy %s.before-TIME, if another node can keep one",
-		    restore->present.datadir);
-	else
-		summary_add(summary, "Undo",
-		    "restore the copy %s.before-TIME, which this node keeps",
-		    restore->present.datadir);
+	restore_question_print_plan(&state->restore, &state->plan);
+	restore_question_fill(&state->restore, &state->plan, &state->progress,
+	    state->result.log.last_commit, question);
+	state->was_asked = true;
 }
 
 /* Shows how far the recovery has come. A question before the recovery is
- * enough, unless the archive has added to the data. */
+ * enough, unless the archive has added to a named directory, or has ended too
+ * soon. */
 static bool
-describe_result(const struct restore_state *state,
+describe_result(struct restore_state *state,
     const struct driver_attempt *attempt, struct driver_question *question,
     struct why *why)
 {
 	const struct restore *restore = &state->restore;
+	const struct restore_facts *facts = &restore->facts;
 	const char *missed = state->progress.missed.text;
+	const bool is_here = !state->progress.is_elsewhere;
 	char quoted[SHELL_WORDS_PATH_MAX];
 
 	/* An interrupted attempt may have removed the recovery's files. */
-	if (state->result.facts.has_conf || !restore->facts.has_time)
+	if (is_here && (state->result.facts.has_conf || !facts->has_time))
 		restore_result_print(&state->result);
-	if (missed[0] != '\0' && !attempt->asks)
-		return why_fail(why,
-		    "the cluster is unchanged: %.200s: complete the archive and restore the backup again, or run the command without --yes to use this data anyway",
+	if (missed[0] != '\0' && !attempt->asks) {
+		why_set(why,
+		    "%.200s: complete the archive and restore the backup again, or run the command without --yes to use this data anyway",
 		    missed);
+		if (is_here)
+			why_prefix(why, "%s",
+			    facts->is_given_up ? state->progress.way_back.text
+					       : "the cluster is unchanged");
+		return false;
+	}
 	if (missed[0] != '\0')
 		language_line(
 		    stdout, "THE TARGET WAS NOT REACHED: %s.", missed);
-	if (state->was_asked && !state->result.facts.has_conf)
+	if (state->was_asked &&
+	    (facts->is_inside ? missed[0] == '\0'
+			      : !state->result.facts.has_conf))
 		return true;
 	shell_words_path(restore->restored.datadir, quoted);
-	if (attempt->asks && !restore->facts.is_in_place)
+	if (attempt->asks && is_here && !facts->is_in_place)
 		language_line(stdout,
 		    "To check the rows before you answer, run gaussha copy open %s",
 		    quoted);
-	print_plan(restore);
-	fill_question(state, question);
+	pose_question(state, question);
+	if (is_here && facts->is_given_up)
+		why_set(&question->declined, "not confirmed: %s",
+		    state->progress.way_back.text);
 	return true;
+}
+
+static void
+describe_beginning(const struct restore_state *state)
+{
+	const struct restore_order *order = &state->order;
+	char time[RESTORE_TIME_TEXT_MAX], age[RESTORE_TIME_TEXT_MAX];
+
+	if (order->has_time)
+		language_line(stdout, "Restoring %s to %s, which is %s ago",
+		    state->restore.resource.name,
+		    restore_time_text(order->time, time),
+		    restore_time_age(order->now_s - order->time.tv_sec, age));
+	if (state->progress.is_elsewhere)
+		language_line(stdout,
+		    "This restore was begun on %s, and is finished there.",
+		    state->plan.members[state->plan.host].name);
 }
 
 static bool
@@ -369,28 +601,25 @@ describe(void *context, const struct driver_attempt *attempt,
 {
 	struct restore_state *state = context;
 	const struct restore *restore = &state->restore;
-	const struct restore_order *order = &state->order;
-	char time[RESTORE_TIME_TEXT_MAX], age[RESTORE_TIME_TEXT_MAX];
 
+	if (state->progress.is_part)
+		return true;
 	if (step->action == RESTORE_ACCEPT)
 		return describe_result(state, attempt, question, why);
-	if (order->has_time && attempt->nacts == 0)
-		language_line(stdout, "Restoring %s to %s, which is %s ago",
-		    restore->resource.name,
-		    restore_time_text(order->time, time),
-		    restore_time_age(order->now_s - order->time.tv_sec, age));
+	if (attempt->nacts == 0)
+		describe_beginning(state);
 	if (step->action == RESTORE_START)
 		language_line(stdout,
 		    "%s has replaced the data already: finishing that restore",
 		    restore->restored.datadir);
-	if (!step->asks)
-		return true;
-	language_line(stdout,
-	    "%s is no backup: its own data will be recovered.",
-	    restore->restored.datadir);
-	print_plan(restore);
-	fill_question(state, question);
-	state->was_asked = true;
+	if (step->action == RESTORE_RECOVER && step->asks)
+		language_line(stdout,
+		    "%s is no backup: its own data will be recovered.",
+		    restore->restored.datadir);
+	if (step->asks || (step->action == RESTORE_START
+				  ? decide_restore_deletes_data(&state->plan)
+				  : !attempt->applies))
+		pose_question(state, question);
 	return true;
 }
 
@@ -402,6 +631,30 @@ static const struct driver_command restore_command = {
 	.describe = describe,
 	.act = act,
 };
+
+/* The node that asks has the cluster's lock. */
+bool
+restore_part_run(const struct restore_request *request,
+    struct restore_outcome *ret_outcome, struct why *why)
+{
+	static struct restore_state state;
+	const struct arguments arguments = { .yes = true,
+		.timeout_s = (unsigned)request->timeout_s };
+	struct driver_command command = restore_command;
+	bool ok;
+
+	memset(&state, 0, sizeof(state));
+	if (!restore_order_of_request(request, &state.order, why))
+		return false;
+	command.lock = LOCK_NODE;
+	state.may_delete = request->may_delete;
+	state.progress.is_part = true;
+	state.progress.is_confirmed = request->is_confirmed;
+	ok = driver_reach(&command, &state, &arguments, true, why);
+	*ret_outcome = (struct restore_outcome){ state.result.log.last_commit,
+		state.progress.missed.text, state.plan.amounts.mb_per_s };
+	return ok;
+}
 
 /* A command with a relative time cannot be repeated, so the administrator must
  * see which time it means. */
@@ -460,6 +713,20 @@ parse_order(const struct arguments *arguments, struct restore_order *ret_order,
 	return parse_time(arguments, ret_order, why);
 }
 
+/* Another node may show the command as advice, and on another day. */
+static void
+pin_order(const struct arguments *arguments, const struct restore_order *order)
+{
+	static char time[RESTORE_TIME_TEXT_MAX], path[PATH_MAX];
+
+	if (arguments->end != NULL)
+		unfinished_pin(
+		    arguments->end, restore_time_text(order->time, time));
+	if (strchr("/", order->directory[0]) == NULL &&
+	    realpath(order->directory, path) != NULL)
+		unfinished_pin(order->directory, path);
+}
+
 int
 command_restore(const struct arguments *arguments)
 {
@@ -479,5 +746,6 @@ command_restore(const struct arguments *arguments)
 			   &state.order, arguments->end == NULL, &why)
 			   ? 0
 			   : output_failure(&why);
+	pin_order(arguments, &state.order);
 	return driver_run(&restore_command, &state, arguments, true);
 }

@@ -37,11 +37,16 @@ can_replace(const struct restore_facts *facts, struct why *why)
 		why_set(why,
 		    "the cluster uses %.200s: run pcs resource disable %.64s, and then restore the backup there",
 		    facts->datadir, facts->name);
+	else if (facts->is_own && (facts->is_inside || !facts->is_unpacked))
+		return true;
+	else if (facts->is_own && facts->obstacle[0] != '\0')
+		why_set(why,
+		    "%.200s: run gaussha copy delete %.200s, and repeat the command",
+		    facts->obstacle, facts->directory);
 	else if (facts->has_time && !facts->is_in_place &&
 		 facts->obstacle[0] != '\0')
-		why_set(why,
-		    "%.200s: run pcs resource disable %.64s, save and empty %.100s, and repeat the command with that directory",
-		    facts->obstacle, facts->name, facts->datadir);
+		why_set(why, "%.200s: repeat the command without a directory",
+		    facts->obstacle);
 	else if (!facts->is_in_place && facts->obstacle[0] != '\0')
 		why_set(why,
 		    "%.200s: run pcs resource disable %.64s, and restore the backup into %.150s itself",
@@ -60,12 +65,14 @@ can_replace(const struct restore_facts *facts, struct why *why)
  * copy it. So the mark counts there only while the cluster runs that data.
  * Otherwise the restore begins anew, which is always safe.
  */
-static bool
-has_replaced(const struct restore_facts *facts)
+bool
+decide_restore_has_replaced(const struct restore_facts *facts)
 {
-	return facts->is_marked &&
-	       (!facts->has_time || facts->is_datadir_unpacked) &&
-	       (facts->is_in_place ? facts->is_started_here : !facts->exists);
+	if (!facts->is_marked ||
+	    (facts->has_time && !facts->is_datadir_unpacked))
+		return false;
+	return facts->is_in_place ? facts->is_started_here
+				  : facts->is_inside || !facts->exists;
 }
 
 enum restore_verdict
@@ -77,7 +84,7 @@ decide_restore(const struct restore_facts *facts, struct why *ret_why)
 		why_set(ret_why, "%s", veto);
 		return RESTORE_REFUSED;
 	}
-	if (has_replaced(facts))
+	if (decide_restore_has_replaced(facts))
 		return RESTORE_CONTINUES;
 	return can_replace(facts, ret_why) ? RESTORE_BEGINS : RESTORE_REFUSED;
 }
@@ -199,17 +206,24 @@ decide_restore_time(unsigned now_s, unsigned parameter_s, unsigned mark_s)
 static const struct driver_step refusal = { .verdict = DRIVER_REFUSE };
 
 static struct driver_step
-act(enum restore_action action, const struct restore_progress *progress)
+act(enum restore_action action, const struct restore_facts *facts,
+    const struct restore_progress *progress)
 {
 	struct driver_step step = { .verdict = DRIVER_ACT,
 		.action = action,
-		.asks = action == RESTORE_ACCEPT,
+		.asks = action == RESTORE_ACCEPT || action == RESTORE_HALT,
 		/* The data directory is being replaced. */
-		.keeps_facts =
-		    action >= RESTORE_MARK && action != RESTORE_PROMOTE,
+		.keeps_facts = action >= RESTORE_MARK &&
+			       action != RESTORE_PROMOTE &&
+			       action != RESTORE_ORDER,
+		.must_finish = action == RESTORE_HALT || action == RESTORE_STOP,
 		.advice = STOPPED };
 
-	if (action <= RESTORE_ACCEPT) {
+	if (action <= RESTORE_ACCEPT && progress->is_elsewhere) {
+		step.advice = INTERRUPT_REPEAT;
+		step.is_harmless = true;
+	} else if (action <= RESTORE_ACCEPT && action != RESTORE_HALT &&
+		   action != RESTORE_GIVE_UP && !facts->is_given_up) {
 		step.advice = UNCHANGED "; " INTERRUPT_REPEAT;
 		step.unfinished = UNCHANGED;
 		step.is_harmless = true;
@@ -232,32 +246,70 @@ is_spoiled(const struct restore_progress *progress)
 		   progress->missed.text[0] != '\0');
 }
 
+/* The node that asks the questions has not asked this one. */
+static struct driver_step
+give_up_step(const struct restore_facts *facts,
+    const struct restore_progress *progress, enum restore_action last,
+    struct why *why)
+{
+	if (last == RESTORE_HALT || (facts->is_given_up && facts->is_disabled))
+		return act(RESTORE_GIVE_UP, facts, progress);
+	why_set(why,
+	    "it would have to give up its data first: run the command there");
+	if (progress->is_part)
+		return refusal;
+	return act(last < RESTORE_ARCHIVE ? RESTORE_ARCHIVE : RESTORE_HALT,
+	    facts, progress);
+}
+
 static struct driver_step
 prepare_step(const struct restore_facts *facts,
     const struct restore_progress *progress,
     const struct driver_attempt *attempt, struct why *why)
 {
-	const bool is_first = attempt->nacts == 0;
-	struct driver_step step = act(RESTORE_RECOVER, progress);
-
-	if (facts->has_time &&
+	const bool is_first = attempt->nacts == 0 && !progress->is_confirmed;
+	const bool unpacks =
+	    facts->has_time &&
 	    (!facts->is_unpacked ||
-		(is_first && facts->is_own && is_spoiled(progress)))) {
-		*why = progress->no_backup;
-		if (why->text[0] != '\0')
-			return refusal;
-		if (facts->is_empty || facts->is_own)
-			return act(
-			    facts->is_empty ? RESTORE_UNPACK : RESTORE_DISCARD,
-			    progress);
+		(is_first && facts->is_own && is_spoiled(progress)));
+	struct driver_step step = act(RESTORE_RECOVER, facts, progress);
+
+	*why = progress->no_backup;
+	if (unpacks && why->text[0] != '\0')
+		return refusal;
+	if (unpacks && !facts->is_empty) {
 		why_set(why,
 		    "%.300s is not empty, and was not unpacked for this time: save what you need of it, and empty it",
 		    facts->directory);
-		return refusal;
+		return facts->is_own ? act(RESTORE_DISCARD, facts, progress)
+				     : refusal;
 	}
+	*why = progress->no_plan;
+	if (why->text[0] != '\0')
+		return refusal;
+	if (facts->is_inside && attempt->last.action < RESTORE_GIVE_UP)
+		return give_up_step(facts, progress, attempt->last.action, why);
+	if (unpacks)
+		return act(RESTORE_UNPACK, facts, progress);
 	*why = progress->refusal;
 	step.asks = decide_restore_asks_first(facts, !attempt->asks);
 	return progress->recovery == RECOVERY_REFUSED ? refusal : step;
+}
+
+/* The other node does all steps up to the question in RESTORE_RECOVER, and the
+ * rest in RESTORE_START. */
+static struct driver_step
+step_elsewhere(const struct restore_facts *facts,
+    const struct restore_progress *progress, enum restore_action last,
+    struct why *why)
+{
+	if (progress->has_replaced_there || last == RESTORE_ACCEPT)
+		return act(RESTORE_START, facts, progress);
+	if (last != RESTORE_RECOVER)
+		return act(RESTORE_RECOVER, facts, progress);
+	*why = progress->no_plan;
+	return why->text[0] != '\0' ? refusal
+				    : act(RESTORE_ACCEPT, facts, progress);
 }
 
 /* A rebuild takes as long as it takes. */
@@ -275,16 +327,20 @@ follow_step(const struct restore_facts *facts,
 
 	*why = progress->awaited;
 	if (attempt->last.action != RESTORE_REPORT) {
-		if (progress->rebuilds >= REBUILDS_HELD || attempt->has_waited)
-			step = act(RESTORE_REPORT, progress);
+		if (progress->rebuilds == REBUILDS_DUE) {
+			step = act(RESTORE_ORDER, facts, progress);
+			step.target = progress->due;
+		} else if (progress->rebuilds >= REBUILDS_HELD ||
+			   attempt->has_waited)
+			step = act(RESTORE_REPORT, facts, progress);
 		step.advice = RESTORED
-		    ", and the standbys continue to copy it: see gaussha status";
+		    ", but the standbys do not have it yet; " INTERRUPT_REPEAT;
 		return step;
 	}
 	if (progress->rebuilds == REBUILDS_DONE) {
 		why_set(why,
 		    facts->has_scheduled_backups
-			? "%s is restored. A new backup follows by itself: see gaussha backup list."
+			? "%s is restored. A new backup follows by itself; until then gaussha status warns that there is none."
 			: "%s is restored. Make a new base backup now.",
 		    facts->name);
 		return (struct driver_step){ .verdict = DRIVER_DONE };
@@ -301,24 +357,30 @@ decide_restore_step(const struct restore_facts *facts,
     const struct driver_attempt *attempt, struct why *ret_why)
 {
 	const enum restore_action last = attempt->last.action;
-	struct driver_step step = { .unfinished = attempt->last.unfinished };
+	struct driver_step step = { .unfinished = attempt->last.unfinished,
+		.is_harmless = attempt->last.is_harmless };
 	enum restore_verdict verdict;
 
 	if (last >= RESTORE_PROMOTE)
 		return follow_step(facts, progress, attempt, ret_why);
 	if (last >= RESTORE_MARK)
-		return act(last + 1, progress);
+		return act(last + 1, facts, progress);
+	if (progress->is_elsewhere)
+		return step_elsewhere(facts, progress, last, ret_why);
 	/* The recovery and the question may have taken hours. */
 	verdict = decide_restore(facts, ret_why);
 	if (verdict == RESTORE_REFUSED)
 		return step;
 	if (last < RESTORE_RECOVER)
 		return verdict == RESTORE_CONTINUES
-			   ? act(RESTORE_START, progress)
+			   ? act(RESTORE_START, facts, progress)
 			   : prepare_step(facts, progress, attempt, ret_why);
+	*ret_why = progress->no_plan;
+	if (last == RESTORE_RECOVER && ret_why->text[0] != '\0')
+		return step;
 	if (verdict == RESTORE_BEGINS &&
 	    (!facts->has_time || facts->is_unpacked))
-		return act(last + 1, progress);
+		return act(last + 1, facts, progress);
 	why_set(ret_why, "the directory has changed meanwhile");
 	return step;
 }

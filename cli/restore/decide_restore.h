@@ -36,8 +36,17 @@ struct restore_facts {
 	const char *obstacle;
 	/* The cluster manages a database on this node, or on any node. */
 	bool is_started_here, is_started;
-	/* datadir has the mark of the cluster's last restore, and that was from
-	 * this directory on this node. */
+	bool is_disabled; /* the resource */
+	/* There is no primary, or this node is the primary or streams. */
+	bool has_latest;
+	/* The directory is inside datadir, and datadir's own data has been
+	 * given up for it: restore_datadir.h. */
+	bool is_inside, is_given_up;
+	/* The directory was named, and datadir cannot be renamed: it is given
+	 * up after the recovery, and gets a copy of the directory's files. */
+	bool is_copied_in;
+	/* datadir has the mark of the cluster's last restore.  If the directory
+	 * was named, that restore was from this directory on this node. */
 	bool is_marked;
 
 	bool has_time; /* --to: the command unpacks the backup */
@@ -56,6 +65,8 @@ enum restore_verdict {
 
 enum restore_verdict decide_restore(
     const struct restore_facts *facts, struct why *ret_why);
+
+bool decide_restore_has_replaced(const struct restore_facts *facts);
 
 /* Returns true if the recovery needs a confirmation of its own, because it
  * would change data that may exist nowhere else. */
@@ -121,6 +132,7 @@ unsigned decide_restore_time(
 enum restore_rebuilds {
 	REBUILDS_AWAITED,
 	REBUILDS_RUN,
+	REBUILDS_DUE,  /* a node waits for an order that the answer covers */
 	REBUILDS_HELD, /* the remaining nodes wait for an administrator */
 	REBUILDS_DONE,
 };
@@ -129,6 +141,12 @@ enum restore_rebuilds {
 struct restore_progress {
 	/* Until the cluster is stopped. */
 	struct why no_backup; /* why none can be unpacked */
+	struct why no_plan;   /* why decide_restore_plan() refuses */
+	/* Another node has begun this restore, and does its steps. */
+	bool is_elsewhere, has_replaced_there;
+	/* This command does the steps for another node, which asks the
+	 * questions, and may have been answered. */
+	bool is_part, is_confirmed;
 	enum recovery_step recovery;
 	struct why refusal; /* of RECOVERY_REFUSED */
 	bool has_failed;    /* the last recovery has ended with an error */
@@ -140,6 +158,7 @@ struct restore_progress {
 	enum restore_rebuilds rebuilds;
 	struct why awaited;
 	int percent;
+	unsigned due; /* the member of the plan, for REBUILDS_DUE */
 };
 
 /*
@@ -150,16 +169,21 @@ struct restore_progress {
 enum restore_action {
 	RESTORE_NOTHING,
 	RESTORE_DISCARD, /* the directory of an earlier attempt */
+	/* These three only inside the data directory. */
+	RESTORE_ARCHIVE,
+	RESTORE_HALT, /* asks, and stops the database */
+	RESTORE_GIVE_UP,
 	RESTORE_UNPACK,
 	RESTORE_RECOVER,
 	RESTORE_ACCEPT, /* asks, and closes the directory if it was opened */
 	RESTORE_STOP,
 	RESTORE_MARK,
-	RESTORE_KEEP,      /* renames the data directory */
+	RESTORE_KEEP,      /* renames or empties the data directory */
 	RESTORE_SUPERSEDE, /* sets the parameter "restored" */
 	RESTORE_MOVE,      /* renames the restored directory */
 	RESTORE_START,
 	RESTORE_PROMOTE,
+	RESTORE_ORDER, /* the rebuild of a node */
 	RESTORE_REPORT,
 };
 

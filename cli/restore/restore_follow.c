@@ -5,10 +5,12 @@
 #include <string.h>
 
 #include "cli/admin/primary_move.h"
+#include "cli/cluster/inquiry.h"
 #include "cli/cluster/pacemaker_state.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/driver.h"
+#include "cli/restore/restore_nodes.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
@@ -83,7 +85,7 @@ find_copy(const struct restore *restore, const char *node,
 	const char *stamp, *theirs;
 
 	kept_directory_name(
-	    restore->present.datadir, restore->mark.time_s, path);
+	    restore->present.datadir, restore->resource.restored_s, path);
 	snprintf(name, sizeof(name), KEPT_DIRECTORY_ATTRIBUTE,
 	    restore->resource.name);
 	if (!pacemaker_get_attribute(
@@ -99,51 +101,100 @@ find_copy(const struct restore *restore, const char *node,
 		   : COPY_KEPT;
 }
 
-/* Nodes on which Pacemaker has not started the database are not waited for. */
+static const struct restore_member *
+find_member(const struct restore_plan *plan, const char *name)
+{
+	static const struct restore_member unknown = { .fate = FATE_UNKNOWN };
+
+	for (unsigned i = 0; i < plan->n; i++)
+		if (strcasecmp(plan->members[i].name, name) == 0)
+			return &plan->members[i];
+	return &unknown;
+}
+
+/* The agent does not know of a copy that an interrupted command has made. */
+static bool
+waits_for_order(const struct restore *restore,
+    const struct restore_member *member, const struct status_node *node)
+{
+	char path[ATTRIBUTE_MAX];
+
+	return node->wants_build && !member->is_ordered &&
+	       strcmp(node->task, "rebuild") != 0 &&
+	       ((member->fate == FATE_COPIED && member->survey.has_copy) ||
+		   find_copy(restore, node->name, path) == COPY_IMPOSSIBLE);
+}
+
 static enum restore_rebuilds
-find_progress(const struct restore *restore,
-    const struct status_database *database, int *ret_percent,
+judge_standby(const struct restore *restore,
+    const struct restore_member *member, const struct status_node *node,
     struct why *ret_why)
 {
-	const struct status_record *record = &database->record;
-	const char *primary = record->primary.name;
-	enum restore_rebuilds progress = REBUILDS_DONE;
-	char buf[32], path[ATTRIBUTE_MAX];
+	const char *name = node->name;
 
+	if (node->receiving) {
+		why_set(ret_why, "the standbys stream");
+		return REBUILDS_DONE;
+	}
+	if (node->building) {
+		why_set(ret_why, "%s is being rebuilt", name);
+		return REBUILDS_RUN;
+	}
+	if (!waits_for_order(restore, member, node)) {
+		if (node->rebuild_error[0] != '\0')
+			why_set(ret_why, "%s: %s", name, node->rebuild_error);
+		else
+			why_set(ret_why, "%s does not stream yet", name);
+		return REBUILDS_AWAITED;
+	}
+	why_set(ret_why,
+	    "%s cannot keep its former data, and waits: save the data if you need it, and run gaussha rebuild %s",
+	    name, name);
+	return decide_restore_may_order(member->fate) ? REBUILDS_DUE
+						      : REBUILDS_HELD;
+}
+
+/* Nodes on which Pacemaker has not started the database are not waited for. */
+static void
+find_progress(const struct restore *restore, const struct restore_plan *plan,
+    const struct status_database *database, struct restore_progress *progress)
+{
+	static const unsigned urgency[] = { [REBUILDS_DONE] = 1,
+		[REBUILDS_HELD] = 2,
+		[REBUILDS_AWAITED] = 3,
+		[REBUILDS_RUN] = 4,
+		[REBUILDS_DUE] = 5 };
+	unsigned most = 0;
+
+	progress->rebuilds = REBUILDS_DONE;
+	why_set(&progress->awaited, "no standby is online");
 	for (const struct status_node *node = database->nodes; node != NULL;
 	     node = node->next) {
-		const char *name = status_lookup_name(node, buf);
+		const struct restore_member *member =
+		    find_member(plan, node->name);
+		enum restore_rebuilds found;
+		struct why why;
 
 		if (!status_lookup_is_online(node) || !node->has_database ||
-		    strcmp(name, primary) == 0)
+		    strcmp(node->name, database->record.primary.name) == 0 ||
+		    member->fate == FATE_TOO_SMALL)
 			continue;
-		if (node->receiving) {
-			if (progress == REBUILDS_DONE)
-				why_set(ret_why, "the standbys stream");
+		found = judge_standby(restore, member, node, &why);
+		if (urgency[found] <= most)
 			continue;
-		}
-		if (node->building) {
-			why_set(ret_why, "%s is being rebuilt", name);
-			*ret_percent = status_lookup_percent(node);
-			return REBUILDS_RUN;
-		}
-		if (!node->wants_build ||
-		    find_copy(restore, name, path) != COPY_IMPOSSIBLE) {
-			why_set(ret_why, "%s does not stream yet", name);
-			progress = REBUILDS_AWAITED;
-		} else if (progress == REBUILDS_DONE) {
-			why_set(ret_why,
-			    "%s cannot keep its former data, and waits: save the data if you need it, and run gaussha rebuild %s",
-			    name, name);
-			progress = REBUILDS_HELD;
-		}
+		most = urgency[found];
+		progress->rebuilds = found;
+		progress->awaited = why;
+		progress->percent =
+		    found == REBUILDS_RUN ? status_lookup_percent(node) : 0;
+		if (found == REBUILDS_DUE)
+			progress->due = (unsigned)(member - plan->members);
 	}
-	return progress;
 }
 
 void
-restore_follow_rebuilds(
-    const struct restore *restore, struct restore_progress *progress)
+restore_follow_rebuilds(const struct restore *restore,
+    const struct restore_plan *plan, struct restore_progress *progress)
 {
 	struct selection selection;
 
@@ -152,51 +203,96 @@ restore_follow_rebuilds(
 	if (!selection_open(
 		restore->resource.name, &selection, &progress->awaited))
 		return;
-	why_set(&progress->awaited, "no standby is online");
-	progress->rebuilds = find_progress(restore, selection.database,
-	    &progress->percent, &progress->awaited);
+	find_progress(restore, plan, selection.database, progress);
 	selection_close(&selection);
 }
 
+struct rebuild_order {
+	const struct restore *restore;
+	const char *node;
+};
+
+/* The keeper refuses it unless the restored database runs as the primary. */
+static struct driver_step
+try_order(void *context, struct why *why)
+{
+	static struct request request;
+	const struct rebuild_order *order = context;
+	const struct restore *restore = order->restore;
+	struct driver_step step = { .verdict = DRIVER_WAIT,
+		.timeout_ms = (int64_t)restore->order.timeout_s * 1000 };
+	const struct status_node *node;
+	struct selection selection;
+
+	if (!selection_open(restore->resource.name, &selection, why))
+		return step;
+	node = status_lookup_node(selection.database, order->node);
+	if (node != NULL && (node->building || node->receiving))
+		step.verdict = DRIVER_DONE;
+	else if (selection_request(
+		     &selection, REQUEST_TASK, order->node, &request, why)) {
+		request.action = REQUEST_TASK_REBUILD;
+		if (inquiry_send(&request, why))
+			step.verdict = DRIVER_DONE;
+	}
+	selection_close(&selection);
+	return step;
+}
+
+bool
+restore_follow_order(const struct restore *restore,
+    const struct restore_member *member, struct why *why)
+{
+	struct rebuild_order order = { restore, member->name };
+
+	return (member->fate != FATE_COPIED ||
+		   restore_nodes_keep(restore, member->name, why)) &&
+	       driver_await("waiting for the keeper (gausshad) to answer",
+		   try_order, &order, why);
+}
+
 static void
-print_kept(const struct restore *restore, const struct status_node *node)
+print_kept(const struct restore *restore, const struct restore_member *member,
+    const struct status_node *node)
 {
 	char path[KEPT_DIRECTORY_MAX], value[ATTRIBUTE_MAX], buf[32];
 	const char *name = status_lookup_name(node, buf);
 	const bool runs = node->running && status_lookup_is_online(node);
+	const enum copy copy = find_copy(restore, name, value);
+	const bool is_copied =
+	    member->fate == FATE_COPIED && member->is_ordered;
 
-	switch (find_copy(restore, name, value)) {
-	case COPY_UNKNOWN:
-		kept_directory_name(
-		    restore->present.datadir, restore->mark.time_s, path);
+	kept_directory_name(
+	    restore->present.datadir, restore->resource.restored_s, path);
+	if (copy == COPY_KEPT || is_copied || member->survey.has_copy)
+		output_line_format(stdout, "%s: its former data is in %s", name,
+		    copy == COPY_KEPT ? value : path);
+	else if (member->is_ordered || (copy == COPY_IMPOSSIBLE && runs))
+		language_print(
+		    stdout, "%s: its former data is not kept\n", name);
+	else
 		language_print(stdout,
 		    "%s: %sif there is room, its former data is kept in %s\n",
 		    name, runs ? "" : "is rebuilt later; ", path);
-		break;
-	case COPY_KEPT:
-		output_line_format(
-		    stdout, "%s: its former data is in %s", name, value);
-		break;
-	case COPY_IMPOSSIBLE:
-		language_print(stdout,
-		    "%s: its former data could not be kept; its log says why\n",
-		    name);
-		break;
-	}
 }
 
 void
-restore_follow_print_kept(const struct restore *restore)
+restore_follow_print_kept(
+    const struct restore *restore, const struct restore_plan *plan)
 {
 	struct selection selection;
 	struct why why;
-	char buf[32];
 
 	if (!selection_open(restore->resource.name, &selection, &why))
 		return;
 	for (const struct status_node *node = selection.database->nodes;
-	     node != NULL; node = node->next)
-		if (strcmp(status_lookup_name(node, buf), restore->node) != 0)
-			print_kept(restore, node);
+	     node != NULL; node = node->next) {
+		const struct restore_member *member =
+		    find_member(plan, node->name);
+
+		if (member != &plan->members[plan->host] &&
+		    member->fate != FATE_TOO_SMALL)
+			print_kept(restore, member, node);
+	}
 	selection_close(&selection);
 }

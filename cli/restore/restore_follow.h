@@ -9,6 +9,8 @@
 #include <stdbool.h>
 
 struct restore;
+struct restore_member;
+struct restore_plan;
 struct restore_progress;
 struct why;
 
@@ -16,11 +18,17 @@ struct why;
  * and sets *why after the timeout. */
 bool restore_follow_promotion(struct restore *restore, struct why *why);
 
-/* Sets rebuilds, awaited and percent. */
-void restore_follow_rebuilds(
-    const struct restore *restore, struct restore_progress *progress);
+/* Sets rebuilds, awaited, percent and due. */
+void restore_follow_rebuilds(const struct restore *restore,
+    const struct restore_plan *plan, struct restore_progress *progress);
+
+/* Requests the rebuild of a node that cannot rename its former data, after it
+ * has copied that data if the plan says so. */
+bool restore_follow_order(const struct restore *restore,
+    const struct restore_member *member, struct why *why);
 
 /* Prints where each of the other nodes has kept its data. */
-void restore_follow_print_kept(const struct restore *restore);
+void restore_follow_print_kept(
+    const struct restore *restore, const struct restore_plan *plan);
 
 #endif

@@ -10,6 +10,7 @@
 #include "cli/check/check_facts.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
+#include "cli/restore/restore_datadir.h"
 #include "cli/restore/restore_result.h"
 #include "cli/restore/restore_unpack.h"
 #include "gauss/files/kept_copy.h"
@@ -39,6 +40,9 @@ read_status(const struct status_database *database, struct restore *restore)
 	facts->is_mixed = status_lookup_is_mixed(database);
 	facts->has_scheduled_backups = database->backup.scheduled;
 	facts->is_cascade = self != NULL && self->cascaded;
+	facts->has_latest = restore->primary[0] == '\0' ||
+			    strcmp(restore->primary, restore->node) == 0 ||
+			    (self != NULL && self->receiving);
 	facts->is_started_here =
 	    self != NULL && self->has_database && self->running;
 	for (const struct status_node *node = database->nodes; node != NULL;
@@ -186,6 +190,38 @@ find_path(struct restore *restore, char ret_path[PATH_MAX], struct why *why)
 		   "the directory's name must have no quote, backslash, dollar sign or line break");
 }
 
+/* Replaces the path if this restore works inside the data directory, or has
+ * done so. */
+static void
+find_inner(struct restore *restore, char path[PATH_MAX])
+{
+	const char *origin = strchr(restore->mark.origin, ':');
+	struct restore_facts *facts = &restore->facts;
+	char inner[PATH_MAX];
+
+	facts->is_given_up = restore_datadir_is_given_up(&restore->present);
+	if (!facts->is_own || restore->order.is_trial ||
+	    !restore_datadir_inner(restore->present.datadir, inner))
+		return;
+	facts->is_inside = restore->order.is_inside || facts->is_given_up ||
+			   owner_file_exists(&restore->present, inner) ||
+			   (facts->is_datadir_unpacked && origin != NULL &&
+			       strcmp(origin + 1, inner) == 0);
+	if (facts->is_inside)
+		strcpy(path, inner);
+}
+
+/* The time identifies a restore on every node, also on one that has copied its
+ * result. */
+static bool
+is_marked(const struct restore *restore)
+{
+	return restore->mark.time_s != 0 &&
+	       restore->mark.time_s == restore->resource.restored_s &&
+	       (restore->facts.is_own ||
+		   strcmp(restore->mark.origin, restore->origin) == 0);
+}
+
 static bool
 find_restored(struct restore *restore, struct why *why)
 {
@@ -194,6 +230,9 @@ find_restored(struct restore *restore, struct why *why)
 
 	if (!find_path(restore, path, why))
 		return false;
+	facts->is_datadir_unpacked =
+	    restore_unpack_was_for(&restore->present, restore->order.time);
+	find_inner(restore, path);
 	restore->restored = restore->present;
 	strcpy(restore->restored.datadir, path);
 	snprintf(restore->origin, sizeof(restore->origin), "%s:%s",
@@ -206,10 +245,16 @@ find_restored(struct restore *restore, struct why *why)
 	facts->is_empty = !facts->exists || is_empty(&restore->restored);
 	facts->is_unpacked =
 	    restore_unpack_is_for(&restore->restored, restore->order.time);
-	facts->is_datadir_unpacked =
-	    restore_unpack_was_for(&restore->present, restore->order.time);
-	(void)kept_directory_can_move(&restore->present, &restore->obstacle);
-	if (!facts->exists || (facts->has_time && !facts->is_unpacked))
+	facts->is_marked = is_marked(restore);
+	if (!facts->is_own && !facts->is_in_place)
+		facts->is_copied_in =
+		    facts->is_given_up ||
+		    !kept_directory_can_move(&restore->present, NULL);
+	else if (!facts->is_inside)
+		(void)kept_directory_can_move(
+		    &restore->present, &restore->obstacle);
+	if (!facts->exists || (facts->has_time && !facts->is_unpacked) ||
+	    (facts->is_inside && decide_restore_has_replaced(facts)))
 		return true;
 	if (instance_open(path, restore->resource.gausshome, 0,
 		restore->present.uid, &restore->restored, why) != OCF_SUCCESS)
@@ -251,9 +296,59 @@ restore_observe(const struct restore_order *order, struct restore *ret_restore,
 	     find_present(ret_restore, why) && find_restored(ret_restore, why);
 	selection_close(&selection);
 	facts->is_lite = ret_restore->resource.is_lite;
-	facts->is_marked =
-	    ret_restore->mark.time_s != 0 &&
-	    ret_restore->mark.time_s == ret_restore->resource.restored_s &&
-	    strcmp(ret_restore->mark.origin, ret_restore->origin) == 0;
+	facts->is_disabled = ret_restore->resource.is_disabled;
+	/* The keepers may not have seen the stop yet. */
+	facts->has_latest |= facts->is_disabled;
 	return ok;
+}
+
+static const struct json_row request_rows[] = {
+	JSON_VALUE_ROW(restore_request, database),
+	JSON_VALUE_ROW(restore_request, backups),
+	JSON_VALUE_ROW(restore_request, directory),
+	JSON_VALUE_ROW(restore_request, has_time),
+	JSON_VALUE_ROW(restore_request, time_s),
+	JSON_VALUE_ROW(restore_request, time_ns),
+	JSON_VALUE_ROW(restore_request, timeout_s),
+	JSON_VALUE_ROW(restore_request, is_confirmed),
+	JSON_VALUE_ROW(restore_request, may_delete),
+};
+
+const struct json_table restore_request_table =
+    JSON_TABLE(restore_request, request_rows);
+
+struct restore_request
+restore_request_of(const struct restore *restore)
+{
+	const struct restore_order *order = &restore->order;
+
+	return (struct restore_request){ .database = restore->resource.name,
+		.backups = order->backups,
+		.directory =
+		    restore->facts.is_own ? "" : restore->restored.datadir,
+		.has_time = order->has_time,
+		.time_s = order->time.tv_sec,
+		.time_ns = order->time.tv_nsec,
+		.timeout_s = order->timeout_s };
+}
+
+bool
+restore_order_of_request(const struct restore_request *request,
+    struct restore_order *ret_order, struct why *why)
+{
+	*ret_order = (struct restore_order){ .database = request->database,
+		.backups = request->backups,
+		.directory = request->directory,
+		.has_time = request->has_time,
+		.time = { (time_t)request->time_s, (long)request->time_ns },
+		.now_s = time(NULL),
+		.timeout_s = (unsigned)request->timeout_s };
+	return (request->time_s >= 0 && request->time_s <= UINT32_MAX &&
+		   request->time_ns >= 0 && request->time_ns < 1000000000 &&
+		   request->timeout_s >= 0 &&
+		   request->timeout_s <= RESTORE_PART_S &&
+		   strchr("/", request->backups[0]) != NULL &&
+		   (request->directory[0] == '/' ||
+		       (request->directory[0] == '\0' && request->has_time))) ||
+	       why_fail(why, "the request is invalid");
 }

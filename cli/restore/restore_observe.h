@@ -9,6 +9,7 @@
 #include <stdbool.h>
 
 #include "cli/cluster/cib.h"
+#include "cli/cluster/json_table.h"
 #include "cli/restore/decide_restore.h"
 #include "cli/restore/restore_source.h"
 #include "gauss/instance.h"
@@ -28,6 +29,7 @@ struct restore_order {
 	const char *database, *backups;
 	const char *directory; /* of a trial: its parent */
 	bool is_trial, has_time;
+	bool is_inside; /* the command has chosen restore_datadir.h */
 	struct timespec time;
 	time_t now_s; /* when it was typed */
 	unsigned timeout_s;
@@ -37,6 +39,21 @@ struct restore_order {
 	/* A restore point that is the target in place of the time, or "". */
 	char point[RESTORE_POINT_MAX];
 };
+
+/* An order as it is sent to another node. */
+struct restore_request {
+	const char *database, *backups, *directory;
+	bool has_time;
+	int64_t time_s, time_ns, timeout_s;
+	/* The administrator has answered the question, and it has said that
+	 * this node's former data is deleted. */
+	bool is_confirmed, may_delete;
+};
+
+extern const struct json_table restore_request_table;
+
+/* The timeout of a part on another node that copies or recovers data. */
+#define RESTORE_PART_S (7 * 24 * 3600)
 
 struct restore {
 	struct restore_order order;
@@ -59,5 +76,12 @@ struct restore {
  * cannot be determined, or if the directory exists and has no database. */
 bool restore_observe(const struct restore_order *order,
     struct restore *ret_restore, struct why *why);
+
+/* The result points into *restore. */
+struct restore_request restore_request_of(const struct restore *restore);
+
+/* Returns false and sets *why if the request is invalid. */
+bool restore_order_of_request(const struct restore_request *request,
+    struct restore_order *ret_order, struct why *why);
 
 #endif

@@ -190,6 +190,39 @@ explain(const struct restore *restore, const char *directory,
 	    time, restore_time_seconds(choice->restore_s, then), spans);
 }
 
+static int64_t
+find_speed(const struct backup_catalog *catalog)
+{
+	const struct backup *last = NULL;
+
+	for (size_t i = 0; i < catalog->n; i++) {
+		const struct backup *backup = &catalog->backups[i];
+
+		if (backup->status == BACKUP_GOOD &&
+		    backup->parent[0] == '\0' &&
+		    backup->end_s >= backup->start_s &&
+		    (last == NULL || backup->start_s > last->start_s))
+			last = backup;
+	}
+	if (last == NULL || last->restored_bytes <= 0)
+		return 0;
+	return (last->restored_bytes >> 20) /
+		   (last->end_s - last->start_s + 1) +
+	       1;
+}
+
+static int64_t
+find_replay_mb(const struct archived_wal *archive, const struct backup *backup,
+    time_t time)
+{
+	uint64_t n = 1;
+
+	for (size_t i = 0; i < archive->n; i++)
+		n += archive->files[i].begin.bytes > backup->start_lsn.bytes &&
+		     archive->files[i].time <= time;
+	return (int64_t)(n * WAL_ARCHIVE_FILE_BYTES >> 20);
+}
+
 static bool
 choose(const struct restore *restore, const struct backup_catalog *catalog,
     struct restore_source *source, struct why *why)
@@ -219,9 +252,12 @@ choose(const struct restore *restore, const struct backup_catalog *catalog,
 		: why_fail(why,
 		      "%s has no good backup of this release of openGauss with all its tablespaces",
 		      source->place.catalog);
-	wal_archived_done(&archive);
 	if (choice.backup != NULL)
 		source->backup = *choice.backup;
+	source->replay_mb =
+	    find_replay_mb(&archive, &source->backup, facts.time_s);
+	source->mb_per_s = find_speed(catalog);
+	wal_archived_done(&archive);
 	return ok;
 }
 

@@ -19,6 +19,8 @@ struct restore_source {
 	/* No restore has come after the time, so the cluster's WAL leads to it.
 	 */
 	bool is_present_history;
+	int64_t replay_mb; /* of archived WAL, from the backup to the time */
+	int64_t mb_per_s;  /* of the last full backup; 0: unknown */
 };
 
 /* For the time of the restore's order. Returns false and sets *why, with the

@@ -20,6 +20,7 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
+#include "gauss/decide_room.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/tablespaces.h"
 #include "gauss/owner.h"
@@ -54,6 +55,12 @@ restore_unpack_is_for(const struct instance *directory, struct timespec time)
 }
 
 bool
+restore_unpack_is_whole(const struct instance *directory)
+{
+	return owner_file_exists(directory, TARGET);
+}
+
+bool
 restore_unpack_was_for(const struct instance *present, struct timespec time)
 {
 	return has_time(present,
@@ -73,6 +80,17 @@ restore_unpack_retire(const struct instance *present, struct why *why)
 	return error == 0 ||
 	       why_fail(why, TARGET " in %.300s cannot be renamed: %s",
 		   present->datadir, strerror(-error));
+}
+
+bool
+restore_unpack_forget(const struct instance *present, struct why *why)
+{
+	int error = owner_file_remove(present, RETIRED);
+
+	if (error == 0)
+		error = owner_file_remove(present, TARGET);
+	return error == 0 || why_fail(why, "%.300s cannot be deleted: %s",
+				 present->datadir, strerror(-error));
 }
 
 bool
@@ -199,7 +217,7 @@ tablespace_bytes(const struct restore *restore,
 
 static bool
 fits_on_disk(const struct restore *restore, const struct restore_layout *layout,
-    const char *directory, struct why *why)
+    const char *directory, uint64_t wal_bytes, struct why *why)
 {
 	struct restore_disk disk;
 	uint64_t bytes;
@@ -209,13 +227,14 @@ fits_on_disk(const struct restore *restore, const struct restore_layout *layout,
 		return false;
 	bytes = tablespace_bytes(restore, layout, device);
 	if (is_on_device(restore, restore->restored.datadir, device))
-		bytes += (uint64_t)restore->source.backup.restored_bytes;
+		bytes +=
+		    (uint64_t)restore->source.backup.restored_bytes + wal_bytes;
 	return restore_unpack_fits(&restore->present, directory, bytes, why);
 }
 
 static bool
 has_room(const struct restore *restore, const struct restore_layout *layout,
-    struct why *why)
+    uint64_t wal_bytes, struct why *why)
 {
 	if (restore->order.is_trial)
 		return restore_unpack_fits(&restore->present,
@@ -225,10 +244,11 @@ has_room(const struct restore *restore, const struct restore_layout *layout,
 		    why);
 	for (size_t i = 0; i < layout->n; i++)
 		if (layout->tablespaces[i].inner[0] == '\0' &&
-		    !fits_on_disk(
-			restore, layout, layout->tablespaces[i].location, why))
+		    !fits_on_disk(restore, layout,
+			layout->tablespaces[i].location, wal_bytes, why))
 			return false;
-	return fits_on_disk(restore, layout, restore->restored.datadir, why);
+	return fits_on_disk(
+	    restore, layout, restore->restored.datadir, wal_bytes, why);
 }
 
 static bool
@@ -265,15 +285,29 @@ run_probackup(const struct restore *restore, const char *argv[],
 }
 
 static bool
-write_file(const struct restore *restore, const char *name, const char *text,
+write_file(const struct instance *directory, const char *name, const char *text,
     struct why *why)
 {
-	int error =
-	    owner_file_write(&restore->restored, name, text, strlen(text));
+	int error = owner_file_write(directory, name, text, strlen(text));
 
-	return error == 0 ||
-	       why_fail(why, "%s in %.300s cannot be written: %s", name,
-		   restore->restored.datadir, strerror(-error));
+	return error == 0 || why_fail(why, "%s in %.300s cannot be written: %s",
+				 name, directory->datadir, strerror(-error));
+}
+
+static bool
+write_time(
+    const struct instance *directory, struct timespec time, struct why *why)
+{
+	char utc[RESTORE_TIME_TEXT_MAX], text[RESTORE_TIME_TEXT_MAX + 1];
+
+	snprintf(text, sizeof(text), "%s\n", restore_time_utc(time, utc));
+	return write_file(directory, TARGET, text, why);
+}
+
+bool
+restore_unpack_note_time(const struct restore *restore, struct why *why)
+{
+	return write_time(&restore->present, restore->order.time, why);
 }
 
 /* The backup has the log of a recovery if one was left in its data. */
@@ -289,18 +323,14 @@ write_target(const struct restore *restore, struct why *why)
 	    restore->source.place.archive, point[0] != '\0' ? "name" : "time",
 	    point[0] != '\0' ? point
 			     : restore_time_text(restore->order.time, time));
-	if (!write_file(restore, "recovery.conf", text, why))
-		return false;
-	snprintf(text, sizeof(text), "%s\n",
-	    restore_time_utc(restore->order.time, time));
-	return write_file(restore, TARGET, text, why);
+	return write_file(&restore->restored, "recovery.conf", text, why) &&
+	       write_time(&restore->restored, restore->order.time, why);
 }
 
-/* Has the last WAL archived. Returns true if this node's must stand in for it.
- * A trial must prove the backups' storage alone. A restore point is archived
+/* A trial must prove the backups' storage alone. A restore point is archived
  * already. */
-static bool
-complete_archive(const struct restore *restore)
+bool
+restore_unpack_complete_archive(const struct restore *restore)
 {
 	struct why why;
 
@@ -331,7 +361,10 @@ unpack(const struct restore *restore, const struct restore_layout *layout,
 
 	if (!restore_tablespaces_prepare(restore, layout, argv + NFIXED, why))
 		return false;
-	uses_own_wal = complete_archive(restore);
+	/* In that case the database has been stopped already. */
+	uses_own_wal = restore->facts.is_inside
+			   ? source->is_present_history
+			   : restore_unpack_complete_archive(restore);
 	output_line_format(stdout, "Unpacking the backup %s of %s into %s",
 	    source->backup.id,
 	    restore_time_seconds(source->backup.recovery_s, time),
@@ -343,19 +376,36 @@ unpack(const struct restore *restore, const struct restore_layout *layout,
 	       write_target(restore, why);
 }
 
+static struct restore_layout source_layout;
+
+bool
+restore_unpack_measure(const struct restore *restore, int64_t *ret_mb,
+    bool *ret_fits, struct why *why)
+{
+	if (!restore_tablespaces_read(restore, &source_layout, why))
+		return false;
+	*ret_mb = (restore->source.backup.restored_bytes +
+		      (int64_t)backup_contents_external_bytes(
+			  &source_layout.contents)) /
+		  MB;
+	/* The new primary keeps its WAL until the standbys are rebuilt. */
+	*ret_fits = has_room(
+	    restore, &source_layout, decide_room_beside_mb(0) * MB, NULL);
+	return true;
+}
+
 enum unpack_result
 restore_unpack_locked(const struct restore *restore, struct why *why)
 {
-	static struct restore_layout layout;
 	bool is_damaged = false;
 
 	if (!restore_recovery_suits_path(restore->restored.datadir, why))
 		return UNPACK_FAILED;
-	if (!restore_tablespaces_read(restore, &layout, why))
+	if (!restore_tablespaces_read(restore, &source_layout, why))
 		return UNPACK_BAD_BACKUP;
-	if (!has_room(restore, &layout, why))
+	if (!has_room(restore, &source_layout, 0, why))
 		return UNPACK_NO_ROOM;
-	if (unpack(restore, &layout, &is_damaged, why))
+	if (unpack(restore, &source_layout, &is_damaged, why))
 		return UNPACK_DONE;
 	return is_damaged ? UNPACK_BAD_BACKUP : UNPACK_FAILED;
 }

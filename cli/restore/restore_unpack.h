@@ -23,12 +23,29 @@ struct why;
 bool restore_unpack_is_for(
     const struct instance *directory, struct timespec time);
 
+/* Returns true if it was unpacked for any time. */
+bool restore_unpack_is_whole(const struct instance *directory);
+
 /* Returns true if the data directory was restored to this time. */
 bool restore_unpack_was_for(
     const struct instance *present, struct timespec time);
 
 /* Renames gaussha.target, if the data directory has it. */
 bool restore_unpack_retire(const struct instance *present, struct why *why);
+
+/* Gives the data directory the restore's time, or takes any time from it. */
+bool restore_unpack_note_time(const struct restore *restore, struct why *why);
+bool restore_unpack_forget(const struct instance *present, struct why *why);
+
+/* Finds the size of the restore's source with its tablespaces, and whether it
+ * fits into the restore's directory.  Returns false and sets *why if the backup
+ * cannot be used. */
+bool restore_unpack_measure(const struct restore *restore, int64_t *ret_mb,
+    bool *ret_fits, struct why *why);
+
+/* Has the last WAL archived. Returns true if this node's must stand in for it.
+ */
+bool restore_unpack_complete_archive(const struct restore *restore);
 
 /* Unpacks the restore's source into its directory, which is missing or empty,
  * and writes recovery.conf. */

@@ -7,8 +7,10 @@
 #include <fnmatch.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "gauss/files/outside_parts.h"
 #include "gauss/files/volumes.h"
 #include "gauss/instance.h"
 #include "gauss/settings/conf_file.h"
@@ -16,6 +18,7 @@
 
 #define BYTES_MB  (UINT64_C(1024) * 1024)
 #define DEPTH_MAX 32
+#define DISKS_MAX 64
 
 /*
  * gs_ctl build does not copy these files (see openGauss's basebackup.cpp). It
@@ -36,6 +39,13 @@ struct data_walk {
 	dev_t device;        /* of the data directory */
 	uint64_t bytes, wal_bytes;
 	struct data_files *files;
+	struct conf_setting node_name;
+	/* The other disks that have tablespaces. */
+	unsigned ndisks;
+	struct disk_share {
+		dev_t device;
+		uint64_t bytes, free_bytes;
+	} disks[DISKS_MAX];
 };
 
 bool
@@ -45,6 +55,20 @@ data_files_is_never_copied(const char *name)
 		if (fnmatch(not_copied[i], name, 0) == 0)
 			return true;
 	return false;
+}
+
+/* A backup that is recovered beside the node's database shares its locations,
+ * under a private node name. */
+static bool
+is_own_tablespace(const struct data_walk *walk)
+{
+	const char *own = walk->node_name.value;
+	const size_t n = strlen(walk->name), nown = strlen(own);
+
+	if (strncmp(own, TABLESPACE_PRIVATE, strlen(TABLESPACE_PRIVATE)) == 0)
+		return n > nown && strcmp(walk->name + n - nown, own) == 0;
+	return strstr(walk->name, ".before-") == NULL &&
+	       strstr(walk->name, "_" TABLESPACE_PRIVATE) == NULL;
 }
 
 /*
@@ -60,8 +84,7 @@ is_copied(const struct data_walk *walk)
 		if (strcmp(walk->settings[i].value, walk->name) == 0)
 			return false;
 	return fnmatch("pg_tblspc/*/*", walk->name, FNM_PATHNAME) != 0 ||
-	       (strstr(walk->name, "/PG_") != NULL &&
-		   strstr(walk->name, ".before-") == NULL);
+	       (strstr(walk->name, "/PG_") != NULL && is_own_tablespace(walk));
 }
 
 /* Records the first error, but not ENOENT: the server may delete a file at any
@@ -129,41 +152,114 @@ walk_directory(
 }
 /* NOLINTEND(misc-no-recursion) */
 
+static uint64_t
+free_bytes(const char *path)
+{
+	struct statvfs fs;
+
+	return statvfs(path, &fs) == 0 ? (uint64_t)fs.f_bavail * fs.f_frsize
+				       : 0;
+}
+
+static void
+add_share(struct data_walk *walk, const char *path, uint64_t bytes)
+{
+	unsigned i = 0;
+	struct stat st;
+
+	if (stat(path, &st) != 0 || st.st_dev == walk->device)
+		return;
+	while (i < walk->ndisks && walk->disks[i].device != st.st_dev)
+		i++;
+	if (i == DISKS_MAX)
+		return;
+	if (i == walk->ndisks)
+		walk->disks[walk->ndisks++] =
+		    (struct disk_share){ st.st_dev, 0, free_bytes(path) };
+	walk->disks[i].bytes += bytes;
+}
+
 static void
 walk_volume(const struct volume *volume, void *context)
 {
 	struct data_walk *walk = context;
+	const uint64_t before = walk->bytes;
 
 	TEXT_COPY(walk->name, volume->name);
 	walk->files->has_tablespaces |= volume->is_tablespace;
 	if (volume->is_link && is_copied(walk))
 		walk_directory(walk, AT_FDCWD, volume->path, 0);
+	if (volume->is_tablespace)
+		add_share(walk, volume->path, walk->bytes - before);
 }
 
-void
-data_files_walk(const struct instance *instance, struct data_files *files)
+/* Returns false if the data directory is missing. */
+static bool
+walk_all_files(const struct instance *instance, struct data_files *files,
+    struct data_walk *walk)
 {
-	struct data_walk walk = {
+	struct stat st;
+
+	*walk = (struct data_walk){
 		.settings = { [LOG] = { .name = "log_directory" },
 		    [CERTIFICATE] = { .name = "ssl_cert_file" },
 		    [KEY] = { .name = "ssl_key_file" },
 		    [AUTHORITIES] = { .name = "ssl_ca_file" },
 		    [REVOCATIONS] = { .name = "ssl_crl_file" } },
-		.files = files
+		.files = files,
+		.node_name = { .name = TABLESPACE_NAME_SETTING }
 	};
-	struct stat st;
-
 	if (stat(instance->datadir, &st) != 0)
-		return;
-	walk.device = st.st_dev;
+		return false;
+	walk->device = st.st_dev;
 	if (!conf_file_read(
-		instance, "postgresql.conf", walk.settings, NSETTINGS, NULL) ||
-	    !walk.settings[LOG].found)
-		TEXT_COPY(walk.settings[LOG].value, "pg_log");
-	walk_directory(&walk, AT_FDCWD, instance->datadir, 0);
-	volumes_each(instance->datadir, walk_volume, &walk);
-	files->mb = (uint32_t)(walk.bytes / BYTES_MB) + 1;
-	files->wal_mb = (uint32_t)(walk.wal_bytes / BYTES_MB);
+		instance, "postgresql.conf", walk->settings, NSETTINGS, NULL) ||
+	    !walk->settings[LOG].found)
+		TEXT_COPY(walk->settings[LOG].value, "pg_log");
+	(void)conf_file_read(
+	    instance, "postgresql.conf", &walk->node_name, 1, NULL);
+	walk_directory(walk, AT_FDCWD, instance->datadir, 0);
+	volumes_each(instance->datadir, walk_volume, walk);
+	files->mb = (uint32_t)(walk->bytes / BYTES_MB) + 1;
+	files->wal_mb = (uint32_t)(walk->wal_bytes / BYTES_MB);
+	return true;
+}
+
+void
+data_files_walk(const struct instance *instance, struct data_files *files)
+{
+	struct data_walk walk;
+
+	(void)walk_all_files(instance, files, &walk);
+}
+
+static bool
+is_short(const struct disk_share *disk)
+{
+	return disk->free_bytes < disk->bytes + disk->bytes / 10;
+}
+
+void
+data_files_measure_room(const struct instance *instance, struct data_room *room)
+{
+	struct data_files files = { 0 };
+	struct disk_share own;
+	struct data_walk walk;
+	uint64_t all_free;
+
+	if (!walk_all_files(instance, &files, &walk))
+		return;
+	own = (struct disk_share){ walk.device, walk.bytes,
+		free_bytes(instance->datadir) };
+	all_free = own.free_bytes;
+	*room = (struct data_room){ .mb = files.mb, .wal_mb = files.wal_mb };
+	for (unsigned i = 0; i < walk.ndisks; i++) {
+		own.bytes -= walk.disks[i].bytes;
+		all_free += walk.disks[i].free_bytes;
+		room->is_other_disk_short |= is_short(&walk.disks[i]);
+	}
+	room->is_own_disk_short = walk.ndisks > 0 && is_short(&own);
+	room->free_mb = (uint32_t)(all_free / BYTES_MB);
 }
 
 static void

@@ -59,6 +59,18 @@ struct examined_files {
  */
 void data_files_walk(const struct instance *instance, struct data_files *files);
 
+struct data_room {
+	uint32_t mb, wal_mb; /* as in struct data_files */
+	uint32_t free_mb;    /* on the disks of the data and its tablespaces */
+	/* Not 0 if there are several of these, and that of the data directory,
+	 * or another one, cannot hold its share of the data a second time. */
+	uint32_t is_own_disk_short, is_other_disk_short;
+};
+
+/* Leaves *room as it is if the data directory is missing. */
+void data_files_measure_room(
+    const struct instance *instance, struct data_room *room);
+
 /* Returns true if gs_ctl build never copies this file. name is relative to the
  * data directory. Pure. */
 bool data_files_is_never_copied(const char *name);

@@ -229,7 +229,8 @@ inner_part(const char *directory, const char *target)
 
 	if (strncmp(target, directory, n) != 0)
 		return strstr(target, LOCATIONS);
-	if (target[n] == '/')
+	/* A restore may have recovered the data in a subdirectory. */
+	if (target[n] == '/' && strstr(target + n, LOCATIONS) == NULL)
 		return target + n;
 	if (fnmatch(COPY_SUFFIX "/*", target + n, 0) == 0)
 		return target + n + COPY_SUFFIX_LENGTH;

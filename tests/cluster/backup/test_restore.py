@@ -213,16 +213,14 @@ class Restore(Kept):
         self.own(self.old, f"rm -r {DATADIR}; mv {kept} {DATADIR}")
         for node in (self.source, self.absent):
             self.own(node, f"rm -r {kept}")
-        # Without the right to rename it, a node waits until its data is given up.
+        # Without the right to rename it, the answer gives a node's data up.
         self.own(self.absent, f"chmod u-w {os.path.dirname(DATADIR)}")
         done = self.restore(DATADIR, node=self.old, stdin=f"{self.old}\n")
-        self.assertEqual(done.returncode, 1)
-        self.assertIn(f"run gaussha rebuild {self.absent}", done.stderr)
-        self.lab.exec_(self.old, "gaussha", "rebuild", self.absent, "--timeout", min(COPY_S, 3600),
-                       timeout=2 * COPY_S, check=True)
+        self.assertEqual(done.returncode, 0)
+        self.assertIn(f"{self.absent} lacks room", done.stdout.partition("Stopping db")[0])
         # The last primary's node is promoted without waiting for a standby, too.
         self.assertIn("is being rebuilt", done.stdout.partition("commits wait until")[2])
-        self.assertIn(f"{self.absent}: its former data could not be kept", done.stdout)
+        self.assertIn(f"{self.absent}: its former data is not kept", done.stdout)
         self.wait_rows(self.stage.names, ROWS + 1 - DELETED)
         self.stage.begin_writing()
         self.stage.wait_answer(now_ms(), 20)

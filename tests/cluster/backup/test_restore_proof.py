@@ -9,9 +9,11 @@ import pytest
 from tests.harness import database
 from tests.harness.kept import Kept
 from tests.harness.pair_stage import PairStage
+from tests.harness.stage import BUSY_MS, now_ms
 from tests.harness.story import run_steps
 
 LONG_S = 600
+TRIALS = 30
 DATADIR = database.DATADIR
 TRIAL, UNPACKED = f"{DATADIR}.gaussha-trial", f"{DATADIR}.gaussha-restore"
 SHARED, SPACES = "/run/lab/storage", "/var/lib/spaces"
@@ -183,6 +185,17 @@ class RealTablespaces(ProofCase):
         self.gaussha("restore", "--trial", node=primary)
         self.assertEqual(self.own(primary, f"find {SPACES}/b -printf '%i %p\\n'"), files)
         self.assertEqual(self.leftovers(primary), [])
+
+    def step_trials_succeed_in_a_row_beside_a_busy_database(self):
+        """A server that has just left recovery may miss the request to shut down."""
+        self.stage.pause_ms = BUSY_MS
+        self.stage.begin_writing()
+        node = self.standby()
+        for _ in range(TRIALS):
+            self.assertIn("The trial has succeeded", self.gaussha("restore", "--trial", node=node))
+            self.stage.wait_answer(now_ms(), LONG_S)
+        self.stage.end_writing()
+        self.assertEqual(self.leftovers(node), [])
 
     def step_one_command_restores_them_on_all_nodes(self):
         time, self.former = self.sql("select clock_timestamp()"), self.stage.need_primary()

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* gaussha restore, interrupted at every step in a simulated cluster. */
 #include "cli/arguments.h"
+#include "cli/restore/restore_datadir.h"
 #include "cli/restore/restore_follow.h"
+#include "cli/restore/restore_nodes.h"
 #include "cli/restore/restore_observe.h"
+#include "cli/restore/restore_part.h"
 #include "cli/restore/restore_recovery.h"
 #include "cli/restore/restore_result.h"
 #include "cli/restore/restore_tablespaces.h"
@@ -11,10 +14,12 @@
 #include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/owner.h"
+#include "gauss/programs/process.h"
 #include "tests/unit/walk.h"
 
 #define DATADIR "/data/db"
 #define BESIDE  DATADIR RESTORE_SUFFIX
+#define INNER   DATADIR "/db" RESTORE_SUFFIX
 #define NOON    1769860800 /* 2026-01-31 12:00:00 UTC */
 #define PRESENT (NOON + 999)
 
@@ -26,9 +31,17 @@ struct directory {
 	time_t until;        /* its last commit */
 };
 
+struct node {
+	struct directory data, beside, kept; /* beside may be INNER */
+	bool is_full, is_mounted, is_given_up;
+};
+
 static struct host {
 	bool has_scheduled_backups;
-	struct directory data, beside, kept;
+	struct node nodes[2];
+	unsigned primary, norders;
+	/* An interrupted command is repeated on the second node. */
+	bool changes_node, is_interrupted;
 	bool is_enabled, has_primary;
 	unsigned restored_s, percent, nunpacked;
 	time_t archived_until;
@@ -40,11 +53,19 @@ static struct arguments typed = { .operand = "",
 	.database = "",
 	.timeout_s = 60 };
 
+static unsigned at; /* the node that runs the code */
+
+static struct node *
+here(void)
+{
+	return &host->nodes[at];
+}
+
 static struct directory *
 directory_of(const struct instance *instance)
 {
-	return strcmp(instance->datadir, DATADIR) == 0 ? &host->data
-						       : &host->beside;
+	return strcmp(instance->datadir, DATADIR) == 0 ? &here()->data
+						       : &here()->beside;
 }
 
 bool
@@ -53,7 +74,14 @@ restore_observe(const struct restore_order *order, struct restore *ret_restore,
 {
 	struct restore *restore = memset(ret_restore, 0, sizeof(*ret_restore));
 	const bool is_in_place = strcmp(order->directory, DATADIR) == 0;
-	const struct directory *own = is_in_place ? &host->data : &host->beside;
+	const struct directory *own =
+	    is_in_place ? &here()->data : &here()->beside;
+
+	const bool is_own = order->directory[0] == '\0';
+	const bool is_inside =
+	    is_own && (order->is_inside || here()->is_given_up ||
+			  (here()->data.is_marked &&
+			      (here()->is_full || here()->is_mounted)));
 
 	(void)why;
 	restore->order = *order;
@@ -61,13 +89,20 @@ restore_observe(const struct restore_order *order, struct restore *ret_restore,
 	strcpy(restore->node, "n1");
 	strcpy(restore->primary, host->has_primary ? "n1" : "");
 	strcpy(restore->present.datadir, DATADIR);
-	strcpy(restore->restored.datadir, is_in_place ? DATADIR : BESIDE);
+	strcpy(restore->restored.datadir, is_in_place ? DATADIR
+					  : is_inside ? INNER
+						      : BESIDE);
 	restore->resource.restored_s = host->restored_s;
-	restore->mark.time_s = host->data.mark_s;
+	restore->mark.time_s = here()->data.mark_s;
 	restore->facts = (struct restore_facts){ .name = "db",
 		.directory = restore->restored.datadir,
 		.datadir = DATADIR,
-		.obstacle = "",
+		.obstacle =
+		    here()->is_mounted && is_own && !is_inside ? "mounted" : "",
+		.is_inside = is_inside,
+		.is_copied_in = here()->is_mounted && !is_own,
+		.is_given_up = here()->is_given_up,
+		.is_disabled = !host->is_enabled,
 		.has_majority = true,
 		.has_scheduled_backups = host->has_scheduled_backups,
 		.exists = own->exists,
@@ -77,15 +112,166 @@ restore_observe(const struct restore_order *order, struct restore *ret_restore,
 		.is_beside = true,
 		.is_started = host->is_enabled,
 		.is_started_here = host->is_enabled,
-		.is_marked = host->data.is_marked &&
-			     host->data.mark_s == host->restored_s,
+		.is_marked = here()->data.is_marked &&
+			     here()->data.mark_s == host->restored_s,
 		.has_time = order->has_time,
-		.is_own = order->directory[0] == '\0',
+		.is_own = is_own,
 		.is_unpacked =
 		    !own->is_retired && own->unpacked_for == order->time.tv_sec,
 		.is_datadir_unpacked =
-		    host->data.unpacked_for == order->time.tv_sec };
+		    here()->data.unpacked_for == order->time.tv_sec };
 	return true;
+}
+
+bool
+unfinished_has(const char *command)
+{
+	(void)command;
+	return host->is_interrupted;
+}
+
+bool
+restore_nodes_survey(
+    const struct restore *restore, struct restore_plan *plan, struct why *why)
+{
+	static struct restore seen;
+	const unsigned asker = at;
+
+	plan->n = 2;
+	for (unsigned i = 0; i < plan->n; i++) {
+		at = (asker + i) % 2;
+		(void)restore_observe(&restore->order, &seen, why);
+		plan->members[i] =
+		    (struct restore_member){ .name = { 'n', (char)('1' + at) },
+			    .has_replied = true,
+			    .survey = { .has_data = here()->data.exists &&
+						    !here()->is_given_up,
+				.has_latest = true,
+				.can_rename = !here()->is_mounted,
+				.data_mb = 1000,
+				.free_mb = here()->is_full ? 500 : 9000,
+				.beside_mb = here()->is_full ? 0 : 9000,
+				.is_superseded =
+				    here()->data.mark_s < host->restored_s,
+				.has_directory = here()->beside.exists,
+				.has_begun = here()->beside.exists ||
+					     here()->is_given_up,
+				.is_copied_in = seen.facts.is_copied_in,
+				.has_replaced =
+				    decide_restore_has_replaced(&seen.facts),
+				.is_origin = true } };
+	}
+	at = asker;
+	return true;
+}
+
+bool
+restore_part_ask(const struct restore_request *request, const char *node,
+    struct restore_outcome *ret_outcome, struct why *why)
+{
+	bool ok;
+
+	CHECK_EQ(node[1] - '1', 1 - (int)at);
+	at = 1 - at;
+	ok = restore_part_run(request, ret_outcome, why);
+	at = 1 - at;
+	return ok;
+}
+
+struct restore_request
+restore_request_of(const struct restore *restore)
+{
+	const struct restore_order *order = &restore->order;
+
+	return (struct restore_request){ "db", "", order->directory,
+		order->has_time, order->time.tv_sec, .timeout_s = 60 };
+}
+
+bool
+restore_unpack_measure(const struct restore *restore, int64_t *ret_mb,
+    bool *ret_fits, struct why *why)
+{
+	(void)restore, (void)why;
+	*ret_mb = 1000;
+	*ret_fits = !here()->is_full;
+	return true;
+}
+
+bool
+restore_unpack_complete_archive(const struct restore *restore)
+{
+	(void)restore;
+	return false;
+}
+
+bool
+process_runs_server(const struct instance *instance)
+{
+	(void)instance;
+	return host->is_enabled;
+}
+
+bool
+restore_unpack_forget(const struct instance *present, struct why *why)
+{
+	directory_of(present)->unpacked_for = 0;
+	return walk_point(why);
+}
+
+bool
+restore_unpack_note_time(const struct restore *restore, struct why *why)
+{
+	here()->data.unpacked_for = restore->order.time.tv_sec;
+	return walk_point(why);
+}
+
+bool
+restore_datadir_give_up(
+    const struct instance *present, const char *copy, struct why *why)
+{
+	if (copy != NULL)
+		here()->kept = *directory_of(present);
+	here()->is_given_up = true;
+	if (!walk_point(why))
+		return false;
+	here()->data.until = 0;
+	return true;
+}
+
+bool
+restore_datadir_empty(const struct instance *present, struct why *why)
+{
+	CHECK(here()->is_given_up);
+	*directory_of(present) = (struct directory){ .exists = true };
+	return walk_point(why);
+}
+
+bool
+restore_datadir_take(const struct instance *present,
+    const struct instance *recovered, struct why *why)
+{
+	*directory_of(present) = *directory_of(recovered);
+	here()->data.is_marked = false;
+	return walk_point(why);
+}
+
+bool
+restore_datadir_drop(const struct instance *present,
+    const struct instance *recovered, struct why *why)
+{
+	(void)present;
+	*directory_of(recovered) = (struct directory){ 0 };
+	return walk_point(why);
+}
+
+bool
+restore_datadir_fill(const struct instance *present, struct why *why)
+{
+	if (here()->beside.exists)
+		*directory_of(present) = here()->beside;
+	here()->beside = (struct directory){ 0 };
+	here()->is_given_up = false;
+	return walk_point(why);
 }
 
 bool
@@ -114,11 +300,11 @@ restore_unpack(const struct restore *restore, struct why *why)
 bool
 restore_unpack_discard(const struct restore *restore, struct why *why)
 {
-	CHECK_STR(restore->restored.datadir, BESIDE);
-	host->beside.unpacked_for = 0;
+	CHECK(restore->facts.is_own);
+	here()->beside.unpacked_for = 0;
 	if (!walk_point(why))
 		return false;
-	host->beside = (struct directory){ 0 };
+	here()->beside = (struct directory){ 0 };
 	return true;
 }
 
@@ -126,7 +312,7 @@ bool
 restore_unpack_retire(const struct instance *present, struct why *why)
 {
 	(void)present;
-	host->data.is_retired = true;
+	here()->data.is_retired = true;
 	return walk_point(why);
 }
 
@@ -204,7 +390,7 @@ kept_directory_move(
     const struct instance *instance, const char *to, struct why *why)
 {
 	struct directory *target =
-	    strcmp(to, DATADIR) == 0 ? &host->data : &host->kept;
+	    strcmp(to, DATADIR) == 0 ? &here()->data : &here()->kept;
 
 	(void)why;
 	CHECK(!host->is_enabled && !target->exists);
@@ -217,7 +403,7 @@ bool
 restore_tablespaces_make_way(const struct restore *restore, struct why *why)
 {
 	(void)restore;
-	CHECK(!host->data.exists);
+	CHECK(!here()->data.exists || here()->is_given_up);
 	return walk_point(why);
 }
 
@@ -225,7 +411,7 @@ bool
 restore_tablespaces_install(const struct restore *restore, struct why *why)
 {
 	(void)restore;
-	CHECK(host->data.is_recovered);
+	CHECK(here()->data.is_recovered);
 	return walk_point(why);
 }
 
@@ -255,43 +441,72 @@ bool
 restore_follow_promotion(struct restore *restore, struct why *why)
 {
 	(void)restore, (void)why;
-	CHECK(host->is_enabled && host->data.mark_s == host->restored_s);
+	CHECK(host->is_enabled && here()->data.mark_s == host->restored_s);
 	host->has_primary = true;
+	host->primary = at;
 	return true;
 }
 
 void
-restore_follow_rebuilds(
-    const struct restore *restore, struct restore_progress *progress)
+restore_follow_rebuilds(const struct restore *restore,
+    const struct restore_plan *plan, struct restore_progress *progress)
 {
-	const bool is_done = host->percent == 100;
+	const unsigned standby = 1 - plan->host;
+	const bool is_done = host->percent >= 100;
 
 	(void)restore;
 	progress->rebuilds = is_done ? REBUILDS_DONE : REBUILDS_RUN;
 	if (host->is_held)
 		progress->rebuilds = REBUILDS_HELD;
+	progress->due = standby;
+	if (host->nodes[1 - host->primary].is_full && host->norders == 0)
+		progress->rebuilds =
+		    decide_restore_may_order(plan->members[standby].fate)
+			? REBUILDS_DUE
+			: REBUILDS_HELD;
 	why_set(&progress->awaited, "%s",
 	    is_done ? "the standbys stream" : "n2 is being rebuilt");
 }
 
-void
-restore_follow_print_kept(const struct restore *restore)
+bool
+restore_follow_order(const struct restore *restore,
+    const struct restore_member *member, struct why *why)
 {
 	(void)restore;
+	CHECK(host->has_primary &&
+	      IS_EQ(member->name[1] - '1', 1 - (int)host->primary));
+	host->nodes[1 - host->primary].data.until = NOON;
+	host->norders++;
+	return walk_point(why);
+}
+
+void
+restore_follow_print_kept(
+    const struct restore *restore, const struct restore_plan *plan)
+{
+	(void)restore, (void)plan;
 }
 
 static int
 type(void *shared)
 {
+	int status;
+
 	host = shared;
-	return command_restore(&typed);
+	at = host->changes_node && host->is_interrupted;
+	host->is_interrupted = true;
+	status = command_restore(&typed);
+	host->is_interrupted = status != 0;
+	return status;
 }
 
 static void
 boot(void *shared)
 {
-	((struct host *)shared)->beside.is_running = false;
-	((struct host *)shared)->data.is_running = false;
+	struct node *nodes = ((struct host *)shared)->nodes;
+
+	for (unsigned i = 0; i < 2; i++)
+		nodes[i].beside.is_running = nodes[i].data.is_running = false;
 }
 
 static void
@@ -300,35 +515,52 @@ tick(void *shared)
 	((struct host *)shared)->percent++;
 }
 
-/* The former data is never lost, and only recovered data replaces it. */
+/* A node with room never loses its former data, and one node keeps it until the
+ * restored data runs.  Only recovered data replaces it. */
 static void
 check_data(void *shared)
 {
 	const struct host *now = shared;
+	bool has_former = false, has_restored = false;
 
 	if (strcmp(typed.operand, DATADIR) == 0)
 		return;
-	CHECK(now->data.until == PRESENT || now->kept.until == PRESENT);
-	CHECK(!now->data.exists || now->data.until == PRESENT ||
-	      now->data.is_recovered);
-	CHECK(!now->is_enabled || now->data.mark_s == now->restored_s);
+	for (unsigned i = 0; i < 2; i++) {
+		const struct node *node = &now->nodes[i];
+		const bool keeps =
+		    node->kept.until == PRESENT ||
+		    (node->data.until == PRESENT && !node->is_given_up);
+
+		CHECK(keeps || node->is_full);
+		has_former |= keeps;
+		has_restored |=
+		    node->data.mark_s == now->restored_s &&
+		    !node->is_given_up &&
+		    (node->data.until == PRESENT || node->data.is_recovered);
+	}
+	CHECK(has_former || now->has_primary);
+	CHECK(has_restored || !now->is_enabled);
 }
 
 static bool
 is_same(const void *one, const void *other)
 {
 	const struct host *a = one, *b = other;
+	const struct node *own = &a->nodes[a->primary],
+			  *expected = &b->nodes[0];
 
-	return IS_EQ(a->data.until, b->data.until) &&
-	       IS_EQ(a->kept.until, b->kept.until) && !a->beside.exists &&
-	       a->has_primary && IS_EQ(a->percent, 100);
+	return IS_EQ(own->data.until, expected->data.until) &&
+	       IS_EQ(own->kept.until, expected->kept.until) &&
+	       !a->nodes[0].beside.exists && !a->nodes[1].beside.exists &&
+	       IS_EQ(a->norders, b->norders) && a->has_primary &&
+	       IS_EQ(a->percent, 100);
 }
 
 /* The directory that the administrator has named is never deleted. */
 static bool
 mend(void *shared, const char *said)
 {
-	((struct host *)shared)->data = (struct directory){ 0 };
+	((struct host *)shared)->nodes[0].data = (struct directory){ 0 };
 	return IS_STR(typed.operand, DATADIR) && HAS_STR(said, "and empty it");
 }
 
@@ -339,7 +571,10 @@ static struct walk walk = { &cluster, sizeof(cluster), type, .input = "n1\n",
 static void
 set_up(void)
 {
-	cluster = (struct host){ .data = { .exists = true, .until = PRESENT },
+	const struct node node = { .data = {
+				       .exists = true, .until = PRESENT } };
+
+	cluster = (struct host){ .nodes = { node, node },
 		.is_enabled = true,
 		.has_primary = true,
 		.archived_until = PRESENT };
@@ -356,14 +591,15 @@ a_time_is_restored_once(void)
 	const char *last;
 
 	CHECK_GT(walk_all(&walk), 25);
-	CHECK(IS_EQ(cluster.data.until, NOON) && IS_EQ(cluster.nunpacked, 1));
+	CHECK(IS_EQ(cluster.nodes[0].data.until, NOON) &&
+	      IS_EQ(cluster.nunpacked, 1));
 	last = strstr(walk_said, "n2 is being rebuilt");
 	CHECK(last != NULL &&
 	      HAS_STR(last, "the standbys stream\ndb is restored"));
-	cluster.data.until++;
+	cluster.nodes[0].data.until++;
 	CHECK_EQ(walk_once(&walk), 0);
 	CHECK_HAS(walk_said, "has replaced the data already");
-	CHECK_EQ(cluster.data.until, NOON + 1);
+	CHECK_EQ(cluster.nodes[0].data.until, NOON + 1);
 }
 
 static void
@@ -386,9 +622,10 @@ a_directory_of_the_administrator_is_restored(void)
 {
 	typed.end = NULL;
 	typed.operand = BESIDE;
-	cluster.beside.exists = true;
+	cluster.nodes[0].beside.exists = true;
 	CHECK_GT(walk_all(&walk), 20);
-	CHECK(IS_EQ(cluster.data.until, NOON) && IS_EQ(cluster.nunpacked, 0));
+	CHECK(IS_EQ(cluster.nodes[0].data.until, NOON) &&
+	      IS_EQ(cluster.nunpacked, 0));
 }
 
 static void
@@ -398,10 +635,10 @@ a_time_is_restored_into_the_emptied_data_directory(void)
 	cluster.is_enabled = cluster.has_primary = false;
 	CHECK_EQ(walk_once(&walk), 1);
 	CHECK(HAS_STR(walk_said, "is not empty") &&
-	      IS_EQ(cluster.data.until, PRESENT));
-	cluster.data = (struct directory){ 0 };
+	      IS_EQ(cluster.nodes[0].data.until, PRESENT));
+	cluster.nodes[0].data = (struct directory){ 0 };
 	CHECK_GT(walk_all(&walk), 20);
-	CHECK_EQ(cluster.data.until, NOON);
+	CHECK_EQ(cluster.nodes[0].data.until, NOON);
 }
 
 static void
@@ -410,15 +647,16 @@ another_time_does_not_reuse_a_directory(void)
 	walk.input = "no\n";
 	typed.end = "2026-01-31 12:05Z";
 	CHECK_EQ(walk_once(&walk), 1);
-	CHECK(cluster.has_primary && IS_EQ(cluster.beside.until, NOON + 300));
+	CHECK(cluster.has_primary &&
+	      IS_EQ(cluster.nodes[0].beside.until, NOON + 300));
 	typed.end = "2026-01-30 12:00Z";
 	CHECK_EQ(walk_once(&walk), 1);
-	CHECK(
-	    HAS_STR(walk_said, "oldest backup") && cluster.beside.is_recovered);
+	CHECK(HAS_STR(walk_said, "oldest backup") &&
+	      cluster.nodes[0].beside.is_recovered);
 	walk.input = "n1\n";
 	typed.end = "2026-01-31 12:00Z";
 	(void)walk_all(&walk);
-	CHECK_EQ(cluster.data.until, NOON);
+	CHECK_EQ(cluster.nodes[0].data.until, NOON);
 }
 
 static void
@@ -430,7 +668,7 @@ a_missed_target_is_tried_anew(void)
 	CHECK(HAS_STR(walk_said, "the WAL ended") && cluster.has_primary);
 	cluster.archived_until = PRESENT;
 	CHECK_EQ(walk_once(&walk), 0);
-	CHECK_EQ(cluster.data.until, NOON);
+	CHECK_EQ(cluster.nodes[0].data.until, NOON);
 }
 
 static void
@@ -451,8 +689,78 @@ a_script_must_give_a_time_that_can_be_repeated(void)
 	    HAS_STR(walk_said, "give --to \"2") && IS_EQ(cluster.nunpacked, 0));
 }
 
-CHECK_CASES_WITH(set_up, tear_down, a_time_is_restored_once,
-    a_new_backup_is_asked_for_without_a_schedule,
+static void
+one_answer_covers_a_standby_without_room(void)
+{
+	cluster.nodes[1].is_full = true;
+	(void)walk_all(&walk);
+	CHECK(HAS_STR(walk_said, "n2 lacks room") && IS_EQ(cluster.norders, 1));
+}
+
+static void
+a_node_without_room_gives_up_its_data_after_the_answer(void)
+{
+	cluster.nodes[0].is_full = cluster.nodes[1].is_full = true;
+	walk.input = "no\n";
+	CHECK_EQ(walk_once(&walk), 1);
+	CHECK(cluster.has_primary && !cluster.nodes[0].is_given_up);
+	walk.input = "n1\n";
+	CHECK_GT(walk_all(&walk), 35);
+	CHECK_HAS(walk_said, "The data of the other nodes stays untouched");
+}
+
+static void
+a_missed_target_leaves_such_a_restore_unfinished(void)
+{
+	typed.yes = cluster.nodes[0].is_full = true;
+	cluster.archived_until = NOON - 60;
+	CHECK_EQ(walk_once(&walk), 1);
+	CHECK(HAS_STR(walk_said, "pcs resource enable") &&
+	      walk_state.shared->has_mark);
+}
+
+static void
+a_mount_point_gets_the_files_of_a_named_directory(void)
+{
+	typed.end = NULL;
+	typed.operand = BESIDE;
+	cluster.nodes[0].beside.exists = cluster.nodes[0].is_mounted = true;
+	(void)walk_all(&walk);
+	CHECK_EQ(cluster.nodes[0].kept.until, PRESENT);
+}
+
+static void
+another_node_finishes_from_every_step(void)
+{
+	cluster.changes_node = true;
+	(void)walk_all(&walk);
+}
+
+static void
+another_node_finishes_a_restore_without_room(void)
+{
+	cluster.changes_node = true;
+	cluster.nodes[0].is_full = cluster.nodes[1].is_full = true;
+	(void)walk_all(&walk);
+}
+
+static void
+another_node_finishes_with_a_directory_that_it_lacks(void)
+{
+	typed.end = NULL;
+	typed.operand = BESIDE;
+	cluster.changes_node = cluster.nodes[0].beside.exists = true;
+	(void)walk_all(&walk);
+}
+
+CHECK_CASES_WITH(set_up, tear_down, one_answer_covers_a_standby_without_room,
+    a_node_without_room_gives_up_its_data_after_the_answer,
+    a_missed_target_leaves_such_a_restore_unfinished,
+    a_mount_point_gets_the_files_of_a_named_directory,
+    another_node_finishes_from_every_step,
+    another_node_finishes_a_restore_without_room,
+    another_node_finishes_with_a_directory_that_it_lacks,
+    a_time_is_restored_once, a_new_backup_is_asked_for_without_a_schedule,
     a_scheduled_backup_is_announced,
     a_directory_of_the_administrator_is_restored,
     a_time_is_restored_into_the_emptied_data_directory,

@@ -85,6 +85,9 @@ the_room_includes_the_data_that_is_replaced(void)
 	struct copy_facts facts = sound();
 
 	CHECK(decide_copy_fits_beside(&facts));
+	facts.has_short_disk = true;
+	CHECK(!decide_copy_fits_beside(&facts));
+	facts.has_short_disk = false;
 	facts.free_mb = 11000;
 	CHECK(!decide_copy_fits_beside(&facts) &&
 	      decide_copy_fits_free_room(&facts));

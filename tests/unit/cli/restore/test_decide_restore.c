@@ -63,6 +63,20 @@ a_directory_that_cannot_replace_the_data_is_refused(void)
 }
 
 static void
+the_command_finds_its_own_way_past_a_mount_point(void)
+{
+	struct restore_facts facts = beside();
+
+	facts.has_time = true;
+	facts.obstacle = "/data/db is a mount point";
+	CHECK(is_refused(&facts, "without a directory"));
+	facts.is_own = true;
+	CHECK_EQ(decide_restore(&facts, &why), RESTORE_BEGINS);
+	facts.is_inside = facts.is_marked = facts.is_datadir_unpacked = true;
+	CHECK_EQ(decide_restore(&facts, &why), RESTORE_CONTINUES);
+}
+
+static void
 in_place_needs_a_stopped_resource_but_no_renaming(void)
 {
 	struct restore_facts facts = beside();
@@ -219,7 +233,8 @@ a_restore_is_later_than_all_before_it(void)
 	CHECK_EQ(decide_restore_time(100, 150, 4294967295u), 151);
 }
 
-CHECK_CASES(a_cluster_that_could_not_finish_is_not_stopped,
+CHECK_CASES(the_command_finds_its_own_way_past_a_mount_point,
+    a_cluster_that_could_not_finish_is_not_stopped,
     a_directory_that_cannot_replace_the_data_is_refused,
     in_place_needs_a_stopped_resource_but_no_renaming,
     an_interrupted_restore_continues_but_another_backup_begins_anew,

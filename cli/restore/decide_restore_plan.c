@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restore/decide_restore_plan.h"
+
+#include <sys/param.h>
+
+#include "gauss/decide_room.h"
+#include "lib/why.h"
+
+/* A directory of the same name may have other data on each node. */
+static unsigned
+rank_as_host(const struct restore_plan *plan, unsigned i, bool has_time,
+    bool is_interrupted)
+{
+	const struct restore_survey *survey = &plan->members[i].survey;
+
+	if (survey->has_replaced && (has_time || is_interrupted ||
+					!plan->members[0].survey.has_directory))
+		return survey->is_origin ? 3 : 2;
+	return survey->has_begun && is_interrupted;
+}
+
+unsigned
+decide_restore_host(
+    const struct restore_plan *plan, bool has_time, bool is_interrupted)
+{
+	unsigned host = 0;
+
+	for (unsigned i = 1; i < plan->n; i++)
+		if (rank_as_host(plan, i, has_time, is_interrupted) >
+		    rank_as_host(plan, host, has_time, is_interrupted))
+			host = i;
+	return host;
+}
+
+/* Until the replay has ended, the data may grow by its WAL, but hardly beyond
+ * the present size. */
+static int64_t
+find_needed_mb(const struct restore_plan *plan)
+{
+	const struct restore_survey *host = &plan->members[plan->host].survey;
+	const struct restore_amounts *amounts = &plan->amounts;
+	int64_t present_mb = 0, mb;
+
+	if (host->has_replaced)
+		return host->data_mb;
+	if (plan->is_recovered && host->restored_mb != 0)
+		return host->restored_mb;
+	for (unsigned i = 0; i < plan->n; i++)
+		present_mb = MAX(present_mb, plan->members[i].survey.data_mb);
+	mb = MAX(amounts->backup_mb, host->restored_mb);
+	return MAX(mb, MIN(mb + amounts->replay_mb, present_mb));
+}
+
+/* The agent decides later, when the sizes have changed a little.  It keeps the
+ * data whenever it can, so a wrong warning costs nothing. */
+int64_t
+decide_restore_keeping_mb(const struct restore_plan *plan)
+{
+	const int64_t mb =
+	    (int64_t)decide_room_beside_mb((uint64_t)plan->needed_mb);
+
+	return mb + mb / 20;
+}
+
+static bool
+can_rename(const struct restore_plan *plan, const struct restore_survey *node)
+{
+	return node->can_rename && !node->is_own_disk_short &&
+	       !node->is_other_disk_short &&
+	       node->free_mb >= decide_restore_keeping_mb(plan);
+}
+
+/* The files of a tablespace elsewhere are renamed on their own disk. */
+static bool
+can_copy(const struct restore_plan *plan, const struct restore_survey *node)
+{
+	const int64_t own_mb = node->data_mb + node->wal_mb;
+
+	return !node->can_rename && !node->is_other_disk_short &&
+	       node->beside_mb >=
+		   (int64_t)decide_room_beside_mb(
+		       (uint64_t)(node->is_parent_apart
+				      ? own_mb
+				      : own_mb + plan->needed_mb));
+}
+
+static enum restore_fate
+fate_of_standby(
+    const struct restore_plan *plan, const struct restore_member *member)
+{
+	const struct restore_survey *node = &member->survey;
+	const bool continues = plan->members[plan->host].survey.has_replaced;
+
+	if (!member->has_replied)
+		return FATE_UNKNOWN;
+	if (continues && node->has_data && !node->is_superseded)
+		return FATE_RESTORED;
+	if (node->free_mb + node->data_mb + node->wal_mb <
+	    (int64_t)decide_room_least_mb((uint64_t)plan->needed_mb))
+		return FATE_TOO_SMALL;
+	if (!node->has_data)
+		return FATE_EMPTY;
+	if (can_rename(plan, node))
+		return FATE_RENAMED;
+	return node->has_copy || can_copy(plan, node) ? FATE_COPIED
+						      : FATE_DELETED;
+}
+
+/* The host's WAL stays until the backup is recovered. */
+static enum restore_fate
+fate_of_host(const struct restore_plan *plan)
+{
+	const struct restore_survey *node = &plan->members[plan->host].survey;
+
+	if (node->has_replaced)
+		return FATE_RESTORED;
+	if (!node->has_data)
+		return FATE_EMPTY;
+	if (!plan->is_inside)
+		return FATE_RENAMED;
+	if (node->free_mb + node->data_mb <
+	    (int64_t)decide_room_least_mb(
+		(uint64_t)(plan->needed_mb + plan->needed_mb / 8)))
+		return FATE_TOO_SMALL;
+	return can_copy(plan, node) ? FATE_COPIED : FATE_DELETED;
+}
+
+static unsigned
+count_standbys(const struct restore_plan *plan, enum restore_fate fate)
+{
+	unsigned n = 0;
+
+	for (unsigned i = 0; i < plan->n; i++)
+		n += i != plan->host && plan->members[i].fate == fate;
+	return n;
+}
+
+static int64_t
+seconds_for(const struct restore_plan *plan, int64_t mb)
+{
+	return (mb + plan->mb_per_s - 1) / plan->mb_per_s;
+}
+
+/* The standbys copy the primary at the same time, and share its speed. */
+static void
+estimate(struct restore_plan *plan)
+{
+	const struct restore_member *host = &plan->members[plan->host];
+	const unsigned ncopying = count_standbys(plan, FATE_COPIED);
+	const unsigned nready = count_standbys(plan, FATE_RESTORED);
+	const unsigned nbuilt = count_standbys(plan, FATE_EMPTY) +
+				count_standbys(plan, FATE_RENAMED) +
+				count_standbys(plan, FATE_DELETED);
+	int64_t mb = 0;
+
+	plan->mb_per_s = plan->amounts.mb_per_s > 0 ? plan->amounts.mb_per_s
+						    : RESTORE_MB_PER_S;
+	if (plan->is_inside && !plan->is_recovered)
+		mb = plan->needed_mb + plan->amounts.replay_mb;
+	else if (host->survey.is_copied_in && !host->survey.has_replaced)
+		mb = plan->needed_mb;
+	if (host->fate == FATE_COPIED)
+		mb += host->survey.data_mb + host->survey.wal_mb;
+	plan->down_s = RESTORE_RESTART_S + seconds_for(plan, mb);
+	mb = plan->needed_mb * (nbuilt + ncopying);
+	if (nready + nbuilt < plan->sync_least)
+		mb += plan->needed_mb * (plan->sync_least - nready - nbuilt);
+	if (nready >= plan->sync_least)
+		plan->writes_s = plan->down_s;
+	else if (nready + nbuilt + ncopying < plan->sync_least)
+		plan->writes_s = -1;
+	else
+		plan->writes_s =
+		    plan->down_s + RESTORE_RESTART_S + seconds_for(plan, mb);
+}
+
+static bool
+has_other_data(const struct restore_plan *plan)
+{
+	for (unsigned i = 0; i < plan->n; i++)
+		if (i != plan->host && plan->members[i].survey.has_data &&
+		    plan->members[i].survey.has_latest)
+			return true;
+	return false;
+}
+
+static bool
+is_possible(const struct restore_plan *plan, struct why *why)
+{
+	const struct restore_member *host = &plan->members[plan->host];
+
+	for (unsigned i = 0; i < plan->n; i++)
+		if (plan->members[i].fate == FATE_TOO_SMALL &&
+		    (i == plan->host ||
+			(plan->writes_s < 0 && host->fate != FATE_RESTORED)))
+			return why_fail(why,
+			    "the restored data has %lld MB, which %s cannot hold even without its present data: make room there (see gaussha copy list), and repeat the command",
+			    (long long)plan->needed_mb, plan->members[i].name);
+	return host->fate != FATE_DELETED || has_other_data(plan) ||
+	       why_fail(why,
+		   "%s cannot keep its present data, and no other node has it: run the command on another node, or wait until a standby streams",
+		   host->name);
+}
+
+bool
+decide_restore_plan(struct restore_plan *plan, struct why *ret_why)
+{
+	plan->needed_mb = find_needed_mb(plan);
+	plan->roomy = -1;
+	for (unsigned i = 0; i < plan->n; i++) {
+		struct restore_member *member = &plan->members[i];
+
+		/* Otherwise that copy is from an earlier restore. */
+		member->survey.has_copy &=
+		    plan->members[plan->host].survey.has_replaced;
+		member->fate = i == plan->host ? fate_of_host(plan)
+					       : fate_of_standby(plan, member);
+		if (member->fate == FATE_RENAMED && plan->is_inside &&
+		    !plan->is_recovered &&
+		    plan->members[plan->host].survey.has_data)
+			plan->roomy = (int)i;
+	}
+	estimate(plan);
+	return is_possible(plan, ret_why);
+}
+
+bool
+decide_restore_deletes_data(const struct restore_plan *plan)
+{
+	return plan->members[plan->host].fate == FATE_DELETED ||
+	       count_standbys(plan, FATE_DELETED) > 0;
+}
+
+bool
+decide_restore_may_order(enum restore_fate fate)
+{
+	return fate == FATE_EMPTY || fate == FATE_COPIED ||
+	       fate == FATE_DELETED;
+}

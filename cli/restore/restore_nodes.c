@@ -1,0 +1,297 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restore/restore_nodes.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "cli/remote/cluster_lock.h"
+#include "cli/remote/unfinished.h"
+#include "cli/restore/restore_datadir.h"
+#include "cli/restore/restore_observe.h"
+#include "cli/restore/restore_result.h"
+#include "cli/restore/restore_unpack.h"
+#include "cli/terminal/progress.h"
+#include "gauss/files/data_files.h"
+#include "gauss/files/kept_copy.h"
+#include "gauss/owner.h"
+#include "gauss/programs/owner_process.h"
+#include "gauss/programs/process.h"
+#include "lib/text.h"
+
+#define MEASURE_MS 100000
+
+static const struct json_row survey_rows[] = {
+	JSON_VALUE_ROW(restore_survey, has_data),
+	JSON_VALUE_ROW(restore_survey, has_latest),
+	JSON_VALUE_ROW(restore_survey, can_rename),
+	JSON_VALUE_ROW(restore_survey, data_mb),
+	JSON_VALUE_ROW(restore_survey, wal_mb),
+	JSON_VALUE_ROW(restore_survey, free_mb),
+	JSON_VALUE_ROW(restore_survey, is_own_disk_short),
+	JSON_VALUE_ROW(restore_survey, is_other_disk_short),
+	JSON_VALUE_ROW(restore_survey, beside_mb),
+	JSON_VALUE_ROW(restore_survey, is_parent_apart),
+	JSON_VALUE_ROW(restore_survey, is_superseded),
+	JSON_VALUE_ROW(restore_survey, has_copy),
+	JSON_VALUE_ROW(restore_survey, has_directory),
+	JSON_VALUE_ROW(restore_survey, has_begun),
+	JSON_VALUE_ROW(restore_survey, is_copied_in),
+	JSON_VALUE_ROW(restore_survey, has_replaced),
+	JSON_VALUE_ROW(restore_survey, is_origin),
+	JSON_VALUE_ROW(restore_survey, restored_mb),
+};
+
+static const struct json_table survey_table =
+    JSON_TABLE(restore_survey, survey_rows);
+
+static void
+measure_in_child(const struct instance *instance, const void *argument,
+    struct moment deadline, void *ret_room)
+{
+	(void)argument, (void)deadline;
+	data_files_measure_room(instance, ret_room);
+}
+
+static bool
+measure(const struct instance *instance, struct data_room *ret_room,
+    struct why *why)
+{
+	return owner_call(instance, measure_in_child, NULL,
+		   moment_after(moment_now(), MEASURE_MS), ret_room,
+		   sizeof(*ret_room)) ||
+	       why_fail(why, "the files in %.300s cannot be measured",
+		   instance->datadir);
+}
+
+/* The data directory may be missing. */
+static void
+measure_parent(const struct instance *present, struct restore_survey *survey)
+{
+	const char *datadir = present->datadir;
+	struct stat own, above;
+	struct owner_euid saved;
+	char parent[PATH_MAX];
+	struct statvfs fs;
+
+	snprintf(parent, sizeof(parent), "%.*s/",
+	    (int)(strrchr(datadir, '/') - datadir), datadir);
+	if (!owner_euid_switch(present, &saved))
+		return;
+	if (statvfs(parent, &fs) == 0 && stat(parent, &above) == 0) {
+		const int64_t mb =
+		    (int64_t)((uint64_t)fs.f_bavail * fs.f_frsize >> 20);
+
+		if (faccessat(AT_FDCWD, parent, R_OK | W_OK, AT_EACCESS) == 0)
+			survey->beside_mb = mb;
+		if (stat(datadir, &own) == 0)
+			survey->is_parent_apart = own.st_dev != above.st_dev;
+		else
+			survey->free_mb = mb;
+	}
+	owner_euid_restore(&saved);
+}
+
+/* Data without PG_VERSION is damaged, but may be all that is left. */
+static bool
+survey_present(const struct restore *restore, struct restore_survey *survey,
+    struct why *why)
+{
+	const struct instance *present = &restore->present;
+	char copy[KEPT_DIRECTORY_MAX];
+	struct data_room room;
+
+	if (!measure(present, &room, why))
+		return false;
+	survey->has_data = owner_file_exists(present, "base") &&
+			   !instance_is_half_built(present);
+	survey->has_latest = restore->facts.has_latest;
+	survey->can_rename = kept_directory_can_move(present, NULL);
+	survey->data_mb = room.mb;
+	survey->wal_mb = room.wal_mb;
+	survey->free_mb = room.free_mb;
+	survey->is_own_disk_short = room.is_own_disk_short != 0;
+	survey->is_other_disk_short = room.is_other_disk_short != 0;
+	measure_parent(present, survey);
+	survey->is_superseded =
+	    restore->mark.time_s < restore->resource.restored_s;
+	kept_directory_name(
+	    present->datadir, restore->resource.restored_s, copy);
+	survey->has_copy = owner_file_exists(present, copy);
+	return true;
+}
+
+/* A directory that is half unpacked does not show its time. */
+static bool
+has_begun(const struct restore *restore)
+{
+	static struct restore_mark mark;
+	const struct restore_facts *facts = &restore->facts;
+	const struct instance *restored = &restore->restored;
+
+	if (facts->is_inside)
+		return facts->is_given_up && facts->is_disabled;
+	if (facts->is_own)
+		return facts->is_unpacked ||
+		       (facts->exists && !restore_unpack_is_whole(restored));
+	return facts->exists &&
+	       (unfinished_was_begun_on("restore", restore->node) ||
+		   owner_file_exists(restored, RESTORE_RESULT_LOG) ||
+		   (restore_mark_read(restored, &mark) &&
+		       strcmp(mark.origin, restore->origin) == 0));
+}
+
+static bool
+survey_restored(const struct restore *restore, struct restore_survey *survey,
+    struct why *why)
+{
+	const struct restore_facts *facts = &restore->facts;
+	struct data_room room = { 0 };
+
+	survey->has_directory = facts->exists;
+	survey->has_begun = has_begun(restore);
+	survey->is_copied_in = facts->is_copied_in;
+	survey->has_replaced = decide_restore_has_replaced(facts);
+	survey->is_origin = strcmp(restore->mark.origin, restore->origin) == 0;
+	if (facts->exists && !measure(&restore->restored, &room, why))
+		return false;
+	survey->restored_mb = room.mb;
+	/* The administrator has removed the former data. */
+	survey->has_data &= !facts->is_in_place;
+	return true;
+}
+
+static bool
+observe_plainly(const char *database, struct restore *restore, struct why *why)
+{
+	const struct restore_order order = { .database = database,
+		.backups = "",
+		.directory = "",
+		.has_time = true };
+
+	return restore_observe(&order, restore, why);
+}
+
+/* A named directory need not be usable on this node. */
+static bool
+serve_survey(const void *arguments, struct json *data, struct why *why)
+{
+	static struct restore restore;
+	struct restore_survey survey = { 0 };
+	struct restore_order order;
+	bool has_order;
+
+	if (!restore_order_of_request(arguments, &order, why))
+		return false;
+	has_order = restore_observe(&order, &restore, why);
+	if ((!has_order && !observe_plainly(order.database, &restore, why)) ||
+	    !survey_present(&restore, &survey, why) ||
+	    (has_order && !survey_restored(&restore, &survey, why)))
+		return false;
+	envelope_add_members(data, &survey_table, &survey);
+	return true;
+}
+
+const struct envelope_command restore_nodes_survey_command = {
+	.name = "restore-survey",
+	.timeout_s = 2 * MEASURE_MS / 1000 + 30,
+	.arguments = &restore_request_table,
+	.data = &survey_table,
+	.serve = serve_survey,
+};
+
+static struct remote_nodes nodes;
+
+static void
+list_nodes(void)
+{
+	static struct settings corosync;
+
+	(void)settings_read(&corosync);
+	remote_list(&corosync, &nodes);
+}
+
+struct remote_node *
+restore_nodes_find(const char *name)
+{
+	return remote_find(&nodes, name);
+}
+
+static struct remote_node *
+node_of(unsigned member)
+{
+	return member == 0 ? &nodes.self : &nodes.others[member - 1];
+}
+
+bool
+restore_nodes_survey(
+    const struct restore *restore, struct restore_plan *plan, struct why *why)
+{
+	const struct restore_request request = restore_request_of(restore);
+
+	list_nodes();
+	plan->n = nodes.n + 1;
+	progress_begin("measuring the data and the room of all nodes");
+	for (unsigned i = 0; i < plan->n; i++)
+		remote_send(
+		    node_of(i), &restore_nodes_survey_command, &request);
+	for (unsigned i = 0; i < plan->n; i++) {
+		struct restore_member *member = &plan->members[i];
+		struct remote_node *node = node_of(i);
+
+		*member = (struct restore_member){ .has_replied =
+						       remote_receive(node) &&
+						       node->data != NULL };
+		TEXT_COPY(member->name, node->name);
+		if (member->has_replied)
+			member->survey =
+			    *(const struct restore_survey *)node->data;
+	}
+	progress_end();
+	*why = nodes.self.why;
+	return plan->members[0].has_replied;
+}
+
+/* The agent starts no superseded data, and overwrites it only on request. */
+static bool
+serve_keep(const void *arguments, struct json *data, struct why *why)
+{
+	static struct restore restore;
+	const struct restore_request *request = arguments;
+	char copy[KEPT_DIRECTORY_MAX];
+
+	(void)data;
+	if (!cluster_lock_take("restore", LOCK_NODE, why) ||
+	    !observe_plainly(request->database, &restore, why))
+		return false;
+	if (restore.mark.time_s >= restore.resource.restored_s ||
+	    process_runs_server(&restore.present))
+		return why_fail(why, "its data is in use");
+	kept_directory_name(
+	    restore.present.datadir, restore.resource.restored_s, copy);
+	return restore_datadir_copy(&restore.present, copy, why);
+}
+
+const struct envelope_command restore_nodes_keep_command = {
+	.name = "restore-keep",
+	.timeout_s = RESTORE_PART_S,
+	.arguments = &restore_request_table,
+	.serve = serve_keep,
+};
+
+bool
+restore_nodes_keep(
+    const struct restore *restore, const char *name, struct why *why)
+{
+	const struct restore_request request = restore_request_of(restore);
+	struct remote_node *node = restore_nodes_find(name);
+	bool ok;
+
+	progress_begin_logged("waiting for %s to copy its former data", name);
+	ok = remote_ask(node, &restore_nodes_keep_command, &request);
+	progress_end();
+	return ok || why_fail(why, "%s: %.400s", name, node->why.text);
+}

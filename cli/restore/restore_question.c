@@ -1,0 +1,244 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restore/restore_question.h"
+
+#include <stdio.h>
+
+#include "cli/driver.h"
+#include "cli/restore/decide_restore_plan.h"
+#include "cli/restore/restore_observe.h"
+#include "cli/restore/restore_time.h"
+#include "cli/terminal/language.h"
+#include "lib/phrase.h"
+#include "lib/text.h"
+
+static const char *
+describe_lack(const struct restore_plan *plan,
+    const struct restore_survey *node, struct why *ret_lack)
+{
+	if (!node->can_rename)
+		why_set(ret_lack,
+		    "its data directory cannot be renamed, and no copy fits beside it");
+	else if (node->is_own_disk_short || node->is_other_disk_short)
+		why_set(ret_lack, "one of its disks is too full");
+	else
+		why_set(ret_lack, "%lld MB are free, and %lld MB are needed",
+		    (long long)node->free_mb,
+		    (long long)decide_restore_keeping_mb(plan));
+	return ret_lack->text;
+}
+
+static void
+print_host(const struct restore_plan *plan)
+{
+	const struct restore_member *host = &plan->members[plan->host];
+	struct why lack;
+
+	if (host->fate == FATE_RENAMED)
+		language_line(stdout,
+		    "  %s keeps its former data, and becomes the primary.",
+		    host->name);
+	else if (host->fate == FATE_COPIED)
+		language_line(stdout,
+		    "  %s copies its former data beside the data directory, and becomes the primary.",
+		    host->name);
+	else if (host->fate == FATE_DELETED)
+		language_line(stdout,
+		    "  %s lacks room (%s): it DELETES its former data, and becomes the primary.",
+		    host->name, describe_lack(plan, &host->survey, &lack));
+	else if (host->fate == FATE_EMPTY)
+		language_line(stdout,
+		    "  %s has no former data in its data directory, and becomes the primary.",
+		    host->name);
+	else
+		language_line(
+		    stdout, "  %s has the restored data already.", host->name);
+}
+
+static void
+print_standby(
+    const struct restore_plan *plan, const struct restore_member *member)
+{
+	const char *name = member->name;
+	struct why lack;
+
+	switch (member->fate) {
+	case FATE_UNKNOWN:
+		language_line(stdout,
+		    "  %s does not reply: it is rebuilt when it returns, if it can keep its former data.",
+		    name);
+		break;
+	case FATE_RESTORED:
+		language_line(
+		    stdout, "  %s has the restored data already.", name);
+		break;
+	case FATE_EMPTY:
+		language_line(
+		    stdout, "  %s has no former data, and is rebuilt.", name);
+		break;
+	case FATE_RENAMED:
+		language_line(stdout,
+		    "  %s keeps its former data, and is rebuilt.", name);
+		break;
+	case FATE_COPIED:
+		language_line(stdout,
+		    "  %s copies its former data beside the data directory, and is rebuilt.",
+		    name);
+		break;
+	case FATE_DELETED:
+		language_line(stdout,
+		    "  %s lacks room (%s): it DELETES its former data once the restored database runs, and is rebuilt.",
+		    name, describe_lack(plan, &member->survey, &lack));
+		break;
+	case FATE_TOO_SMALL:
+		language_line(stdout,
+		    "  %s lacks room even without its former data: it keeps that data, and stays without a database.",
+		    name);
+		break;
+	}
+}
+
+static void
+print_basis(const struct restore_plan *plan)
+{
+	if (plan->amounts.mb_per_s > 0)
+		language_line(stdout,
+		    "The estimate is for %lld MB at %lld MB/s, the speed of the last full backup, and %d s for each start.",
+		    (long long)plan->needed_mb, (long long)plan->mb_per_s,
+		    RESTORE_RESTART_S);
+	else
+		language_line(stdout,
+		    "The estimate is for %lld MB at an assumed %lld MB/s, and %d s for each start.",
+		    (long long)plan->needed_mb, (long long)plan->mb_per_s,
+		    RESTORE_RESTART_S);
+}
+
+static const char *
+describe_waits(const struct restore_plan *plan, struct why *ret_waits)
+{
+	char down[RESTORE_TIME_TEXT_MAX], writes[RESTORE_TIME_TEXT_MAX];
+
+	(void)restore_time_age(plan->down_s, down);
+	if (plan->writes_s < 0)
+		why_set(ret_waits,
+		    "no database for about %s, and no writes until another node is back",
+		    down);
+	else
+		why_set(ret_waits,
+		    "no database for about %s, and no writes for about %s",
+		    down, restore_time_age(plan->writes_s, writes));
+	return ret_waits->text;
+}
+
+void
+restore_question_print_plan(
+    const struct restore *restore, const struct restore_plan *plan)
+{
+	const struct restore_member *host = &plan->members[plan->host];
+	struct why waits;
+
+	if (host->fate != FATE_RESTORED)
+		language_line(stdout,
+		    "%s will be stopped on all nodes. All later commits are lost, also those that clients make until the stop.",
+		    restore->resource.name);
+	print_host(plan);
+	for (unsigned i = 0; i < plan->n; i++)
+		if (i != plan->host)
+			print_standby(plan, &plan->members[i]);
+	if (plan->is_inside && !plan->is_recovered)
+		language_line(stdout,
+		    "The backup is recovered only after the stop, so the rows cannot be checked first.");
+	if (host->fate == FATE_DELETED)
+		language_line(stdout,
+		    "The data of the other nodes stays untouched until the restored database runs.");
+	if (plan->roomy >= 0)
+		language_line(stdout,
+		    "On %s this command would recover the backup while the database still serves.",
+		    plan->members[plan->roomy].name);
+	language_line(stdout, "Clients have %s.", describe_waits(plan, &waits));
+	print_basis(plan);
+	(void)fflush(stdout);
+}
+
+static void
+list_nodes(const struct restore_plan *plan, enum restore_fate fate, char *names,
+    size_t size)
+{
+	for (unsigned i = 0; i < plan->n; i++)
+		if (plan->members[i].fate == fate)
+			(void)text_append(names, size, "%s%s",
+			    names[0] != '\0' ? ", " : "",
+			    plan->members[i].name);
+}
+
+static void
+add_nodes(const struct restore_plan *plan, struct summary *summary)
+{
+	const char *host = plan->members[plan->host].name;
+	char names[WHY_MAX / 2] = "";
+
+	list_nodes(plan, FATE_DELETED, names, sizeof(names));
+	if (names[0] == '\0')
+		summary_add(summary, "Nodes",
+		    "%s becomes the primary, and the others copy its data",
+		    host);
+	else
+		summary_add(summary, "Nodes",
+		    "%s becomes the primary; the former data is DELETED on %s",
+		    host, names);
+}
+
+static void
+add_data(const struct restore *restore, const struct restore_progress *progress,
+    const char *last_commit, struct summary *summary)
+{
+	char time[RESTORE_TIME_TEXT_MAX];
+
+	if (last_commit[0] == '\0' && !restore->order.has_time)
+		summary_add(summary, "Data",
+		    "all commits after those in that directory are lost");
+	else if (last_commit[0] != '\0' && progress->missed.text[0] != '\0')
+		summary_add(summary, "Data",
+		    "the target was missed; all commits after %s are lost",
+		    last_commit);
+	else
+		summary_add(summary, "Data", "all commits after %s are lost",
+		    last_commit[0] != '\0'
+			? last_commit
+			: restore_time_text(restore->order.time, time));
+}
+
+void
+restore_question_fill(const struct restore *restore,
+    const struct restore_plan *plan, const struct restore_progress *progress,
+    const char *last_commit, struct driver_question *question)
+{
+	struct summary *summary = &question->summary;
+	char time[RESTORE_TIME_TEXT_MAX], keeping[WHY_MAX / 2] = "";
+	struct why waits;
+
+	phrase_set(question->text, sizeof(question->text),
+	    "Restore %s on all nodes? Type the name of this node, %s:",
+	    restore->resource.name, restore->node);
+	question->word = restore->node;
+	why_set(&question->declined,
+	    "not confirmed: nothing was done to the cluster" SUMMARY_YES_HINT);
+	if (restore->order.has_time)
+		summary_add(summary, "Action", "take %s back to %s",
+		    restore->resource.name,
+		    restore_time_text(restore->order.time, time));
+	else
+		summary_add(summary, "Action", "replace %s with %s",
+		    restore->resource.name, restore->restored.datadir);
+	add_nodes(plan, summary);
+	summary_add(summary, "Clients", "%s", describe_waits(plan, &waits));
+	add_data(restore, progress, last_commit, summary);
+	list_nodes(plan, FATE_RENAMED, keeping, sizeof(keeping));
+	list_nodes(plan, FATE_COPIED, keeping, sizeof(keeping));
+	if (keeping[0] != '\0')
+		summary_add(summary, "Undo",
+		    "restore the copy %s.before-TIME, which is kept on %s",
+		    restore->present.datadir, keeping);
+	else
+		summary_add(
+		    summary, "Undo", "only by a restore to a later time");
+}

@@ -1,0 +1,177 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cli/restore/decide_restore_plan.h"
+
+#include "lib/why.h"
+#include "tests/unit/check.h"
+
+static struct restore_plan plan;
+static struct why why;
+
+#define NODE(i) plan.members[i].survey
+#define FATE(i) plan.members[i].fate
+
+/* Three nodes with 1000 MB of data, and much room. */
+static void
+set_up(void)
+{
+	plan = (struct restore_plan){ .n = 3,
+		.sync_least = 1,
+		.amounts = { .backup_mb = 1000, .mb_per_s = 10 } };
+	for (unsigned i = 0; i < plan.n; i++) {
+		plan.members[i] =
+		    (struct restore_member){ .name = { 'n', (char)('1' + i) },
+			    .has_replied = true,
+			    .survey = { .has_data = true,
+				.has_latest = true,
+				.can_rename = true,
+				.data_mb = 1000,
+				.free_mb = 9000,
+				.beside_mb = 9000 } };
+	}
+}
+
+static void
+tear_down(void)
+{
+}
+
+static bool
+is_planned(void)
+{
+	return decide_restore_plan(&plan, &why);
+}
+
+static void
+data_is_kept_wherever_there_is_room(void)
+{
+	CHECK(is_planned() && !decide_restore_deletes_data(&plan));
+	NODE(1).free_mb = decide_restore_keeping_mb(&plan) - 1;
+	NODE(2).free_mb = decide_restore_keeping_mb(&plan);
+	CHECK(is_planned() && decide_restore_deletes_data(&plan));
+	CHECK(IS_EQ(FATE(0), FATE_RENAMED) && IS_EQ(FATE(1), FATE_DELETED) &&
+	      IS_EQ(FATE(2), FATE_RENAMED));
+	NODE(2).is_other_disk_short = true;
+	CHECK(is_planned() && IS_EQ(FATE(2), FATE_DELETED));
+}
+
+static void
+a_mount_point_is_copied_if_its_parent_has_room(void)
+{
+	NODE(1).can_rename = NODE(2).can_rename = false;
+	NODE(1).beside_mb = NODE(2).beside_mb = 2000;
+	NODE(1).is_parent_apart = true;
+	CHECK(is_planned() && IS_EQ(FATE(1), FATE_COPIED) &&
+	      IS_EQ(FATE(2), FATE_DELETED));
+}
+
+static void
+only_data_that_the_question_names_is_overwritten(void)
+{
+	plan.members[1].has_replied = false;
+	CHECK(is_planned() && IS_EQ(FATE(1), FATE_UNKNOWN));
+	CHECK(!decide_restore_may_order(FATE_UNKNOWN) &&
+	      !decide_restore_may_order(FATE_RENAMED) &&
+	      !decide_restore_may_order(FATE_RESTORED) &&
+	      !decide_restore_may_order(FATE_TOO_SMALL) &&
+	      decide_restore_may_order(FATE_DELETED));
+}
+
+static void
+the_last_former_data_is_never_deleted_first(void)
+{
+	plan.is_inside = true;
+	NODE(0).free_mb = 500;
+	CHECK(is_planned() && IS_EQ(FATE(0), FATE_DELETED) &&
+	      IS_EQ(plan.roomy, 2));
+	NODE(1).has_latest = NODE(2).has_data = false;
+	CHECK(!is_planned() && HAS_STR(why.text, "no other node has it"));
+	NODE(0).can_rename = false;
+	CHECK(is_planned() && IS_EQ(FATE(0), FATE_COPIED));
+}
+
+static void
+a_restore_that_could_not_accept_writes_is_refused(void)
+{
+	NODE(1).free_mb = 0;
+	CHECK(is_planned() && IS_EQ(FATE(1), FATE_TOO_SMALL));
+	NODE(2).free_mb = 0;
+	CHECK(!is_planned() && HAS_STR(why.text, "n2 cannot hold"));
+	plan.sync_least = 0;
+	CHECK(is_planned());
+	plan.is_inside = true;
+	NODE(0).free_mb = 100;
+	CHECK(!is_planned() && HAS_STR(why.text, "n1 cannot hold"));
+}
+
+static void
+the_waits_follow_from_size_and_speed(void)
+{
+	CHECK(is_planned() && IS_EQ(plan.down_s, 30) &&
+	      IS_EQ(plan.writes_s, 60 + 200));
+	plan.is_inside = true;
+	plan.amounts.replay_mb = 500;
+	CHECK(is_planned() && IS_EQ(plan.down_s, 30 + 150));
+	plan.sync_least = 0;
+	plan.amounts.mb_per_s = 0;
+	CHECK(is_planned() && IS_EQ(plan.writes_s, 30 + 15));
+	plan.sync_least = 2;
+	plan.members[2].has_replied = false;
+	CHECK(is_planned() && IS_EQ(plan.writes_s, -1));
+}
+
+static void
+the_size_is_measured_once_the_backup_is_recovered(void)
+{
+	plan.amounts = (struct restore_amounts){ 600, 300, 0 };
+	CHECK(is_planned() && IS_EQ(plan.needed_mb, 900));
+	plan.amounts.replay_mb = 9000;
+	CHECK(is_planned() && IS_EQ(plan.needed_mb, 1000));
+	plan.is_recovered = true;
+	NODE(0).restored_mb = 700;
+	CHECK(is_planned() && IS_EQ(plan.needed_mb, 700));
+}
+
+static void
+a_repeated_command_spares_what_is_restored_or_copied(void)
+{
+	NODE(1).free_mb = NODE(2).free_mb = 500;
+	NODE(2).is_superseded = NODE(2).has_copy = true;
+	NODE(0).has_replaced = true;
+	CHECK(is_planned() && IS_EQ(FATE(1), FATE_RESTORED) &&
+	      IS_EQ(FATE(2), FATE_COPIED));
+	NODE(0).has_replaced = false;
+	CHECK(is_planned() && IS_EQ(FATE(2), FATE_DELETED));
+}
+
+static void
+a_restore_is_finished_where_it_was_begun(void)
+{
+	NODE(2).has_begun = true;
+	CHECK_EQ(decide_restore_host(&plan, true, false), 0);
+	CHECK_EQ(decide_restore_host(&plan, true, true), 2);
+	NODE(0).has_replaced = NODE(1).has_replaced = true;
+	CHECK_EQ(decide_restore_host(&plan, true, true), 0);
+	NODE(1).is_origin = true;
+	CHECK_EQ(decide_restore_host(&plan, true, false), 1);
+}
+
+static void
+a_new_directory_of_an_old_name_is_restored_here(void)
+{
+	NODE(1).has_replaced = NODE(1).is_origin = true;
+	CHECK_EQ(decide_restore_host(&plan, false, false), 1);
+	NODE(0).has_directory = true;
+	CHECK_EQ(decide_restore_host(&plan, false, false), 0);
+	CHECK_EQ(decide_restore_host(&plan, false, true), 1);
+}
+
+CHECK_CASES_WITH(set_up, tear_down, data_is_kept_wherever_there_is_room,
+    a_mount_point_is_copied_if_its_parent_has_room,
+    only_data_that_the_question_names_is_overwritten,
+    the_last_former_data_is_never_deleted_first,
+    a_restore_that_could_not_accept_writes_is_refused,
+    the_waits_follow_from_size_and_speed,
+    the_size_is_measured_once_the_backup_is_recovered,
+    a_repeated_command_spares_what_is_restored_or_copied,
+    a_restore_is_finished_where_it_was_begun,
+    a_new_directory_of_an_old_name_is_restored_here)
