@@ -90,10 +90,13 @@ void unfinished_check(struct findings *findings);
  */
 bool unfinished_has(const char *command);
 
+/* Returns true if the cluster's record of this command names that node. */
 bool unfinished_was_begun_on(const char *command, const char *node);
 
-/* Removes the marks of all interrupted commands. Returns false and sets *why on
- * failure. */
+/*
+ * Removes the records of all interrupted commands. Returns false and sets *why
+ * on failure.
+ */
 bool unfinished_forget(struct why *why);
 
 /*

@@ -81,8 +81,9 @@ stop_everywhere(const struct restore *restore, struct why *why)
 		clone_of(restore), STOP_WAIT, NULL };
 	bool ok;
 
-	language_print(
-	    stdout, "Stopping %s on all nodes\n", restore->resource.name);
+	if (!restore->facts.is_given_up)
+		language_print(stdout, "Stopping %s on all nodes\n",
+		    restore->resource.name);
 	progress_begin_logged(
 	    "waiting for all nodes to write their data and stop");
 	ok = run_step(argv, why);
