@@ -135,6 +135,13 @@ count_standbys(const struct restore_plan *plan, enum restore_fate fate)
 	return n;
 }
 
+bool
+decide_restore_stops_first(const struct restore_plan *plan)
+{
+	return plan->is_inside && !plan->is_recovered &&
+	       !plan->members[plan->host].survey.is_copied_in;
+}
+
 static int64_t
 seconds_for(const struct restore_plan *plan, int64_t mb)
 {
@@ -155,7 +162,7 @@ estimate(struct restore_plan *plan)
 
 	plan->mb_per_s = plan->amounts.mb_per_s > 0 ? plan->amounts.mb_per_s
 						    : RESTORE_MB_PER_S;
-	if (plan->is_inside && !plan->is_recovered)
+	if (decide_restore_stops_first(plan))
 		mb = plan->needed_mb + plan->amounts.replay_mb;
 	else if (host->survey.is_copied_in && !host->survey.has_replaced)
 		mb = plan->needed_mb;
@@ -215,8 +222,8 @@ decide_restore_plan(struct restore_plan *plan, struct why *ret_why)
 		    plan->members[plan->host].survey.has_replaced;
 		member->fate = i == plan->host ? fate_of_host(plan)
 					       : fate_of_standby(plan, member);
-		if (member->fate == FATE_RENAMED && plan->is_inside &&
-		    !plan->is_recovered &&
+		if (member->fate == FATE_RENAMED &&
+		    decide_restore_stops_first(plan) &&
 		    plan->members[plan->host].survey.has_data)
 			plan->roomy = (int)i;
 	}

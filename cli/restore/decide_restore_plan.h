@@ -96,6 +96,9 @@ bool decide_restore_plan(struct restore_plan *plan, struct why *ret_why);
 /* Returns the free space with which a standby surely keeps its data. */
 int64_t decide_restore_keeping_mb(const struct restore_plan *plan);
 
+/* Returns true if the database is stopped before the backup is recovered. */
+bool decide_restore_stops_first(const struct restore_plan *plan);
+
 bool decide_restore_deletes_data(const struct restore_plan *plan);
 
 /* Returns true if the answer to the question covers an order to rebuild a node

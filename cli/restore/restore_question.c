@@ -144,7 +144,7 @@ restore_question_print_plan(
 	for (unsigned i = 0; i < plan->n; i++)
 		if (i != plan->host)
 			print_standby(plan, &plan->members[i]);
-	if (plan->is_inside && !plan->is_recovered)
+	if (decide_restore_stops_first(plan))
 		language_line(stdout,
 		    "The backup is recovered only after the stop, so the rows cannot be checked first.");
 	if (host->fate == FATE_DELETED)

@@ -111,6 +111,10 @@ the_waits_follow_from_size_and_speed(void)
 	plan.is_inside = true;
 	plan.amounts.replay_mb = 500;
 	CHECK(is_planned() && IS_EQ(plan.down_s, 30 + 150));
+	NODE(0).is_copied_in = true;
+	CHECK(is_planned() && IS_EQ(plan.down_s, 30 + 100) &&
+	      !decide_restore_stops_first(&plan));
+	NODE(0).is_copied_in = false;
 	plan.sync_least = 0;
 	plan.amounts.mb_per_s = 0;
 	CHECK(is_planned() && IS_EQ(plan.writes_s, 30 + 15));
