@@ -114,7 +114,8 @@ fate_of_host(const struct restore_plan *plan)
 
 	if (node->has_replaced)
 		return FATE_RESTORED;
-	if (!node->has_data)
+	/* In place, the administrator has removed the former data. */
+	if (!node->has_data || node->is_in_place)
 		return FATE_EMPTY;
 	if (!plan->is_inside)
 		return FATE_RENAMED;

@@ -33,10 +33,10 @@ struct restore_survey {
 
 	/* About the restore that is planned. */
 	bool has_directory, has_begun;
-	bool is_copied_in;   /* see struct restore_facts */
-	bool has_replaced;   /* its data is the result */
-	bool is_origin;      /* and was restored here, not copied */
-	int64_t restored_mb; /* in that directory; 0: unknown */
+	bool is_in_place, is_copied_in; /* see struct restore_facts */
+	bool has_replaced;              /* its data is the result */
+	bool is_origin;                 /* and was restored here, not copied */
+	int64_t restored_mb;            /* in that directory; 0: unknown */
 };
 
 /* What becomes of a node's former data. */

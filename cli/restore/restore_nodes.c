@@ -40,6 +40,7 @@ static const struct json_row survey_rows[] = {
 	JSON_VALUE_ROW(restore_survey, has_directory),
 	JSON_VALUE_ROW(restore_survey, has_begun),
 	JSON_VALUE_ROW(restore_survey, is_copied_in),
+	JSON_VALUE_ROW(restore_survey, is_in_place),
 	JSON_VALUE_ROW(restore_survey, has_replaced),
 	JSON_VALUE_ROW(restore_survey, is_origin),
 	JSON_VALUE_ROW(restore_survey, restored_mb),
@@ -141,6 +142,7 @@ has_begun(const struct restore *restore)
 	       (unfinished_was_begun_on("restore", restore->node) ||
 		   owner_file_exists(restored, RESTORE_RESULT_LOG) ||
 		   (restore_mark_read(restored, &mark) &&
+		       mark.time_s >= restore->resource.restored_s &&
 		       strcmp(mark.origin, restore->origin) == 0));
 }
 
@@ -159,8 +161,7 @@ survey_restored(const struct restore *restore, struct restore_survey *survey,
 	if (facts->exists && !measure(&restore->restored, &room, why))
 		return false;
 	survey->restored_mb = room.mb;
-	/* The administrator has removed the former data. */
-	survey->has_data &= !facts->is_in_place;
+	survey->is_in_place = facts->is_in_place;
 	return true;
 }
 

@@ -77,6 +77,14 @@ only_data_that_the_question_names_is_overwritten(void)
 }
 
 static void
+a_restore_in_place_has_emptied_only_its_own_node(void)
+{
+	NODE(0).is_in_place = NODE(1).is_in_place = true;
+	CHECK(is_planned() && IS_EQ(FATE(0), FATE_EMPTY) &&
+	      IS_EQ(FATE(1), FATE_RENAMED));
+}
+
+static void
 the_last_former_data_is_never_deleted_first(void)
 {
 	plan.is_inside = true;
@@ -169,7 +177,9 @@ a_new_directory_of_an_old_name_is_restored_here(void)
 	CHECK_EQ(decide_restore_host(&plan, false, true), 1);
 }
 
-CHECK_CASES_WITH(set_up, tear_down, data_is_kept_wherever_there_is_room,
+CHECK_CASES_WITH(set_up, tear_down,
+    a_restore_in_place_has_emptied_only_its_own_node,
+    data_is_kept_wherever_there_is_room,
     a_mount_point_is_copied_if_its_parent_has_room,
     only_data_that_the_question_names_is_overwritten,
     the_last_former_data_is_never_deleted_first,
