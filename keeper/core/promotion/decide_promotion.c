@@ -305,6 +305,7 @@ is_owner(const struct rule *rule, const struct candidate *asking)
 /*
  * Condition 2, a switchover: the rule's owner is online, is not primary, has no
  * grant that could make it primary, and has no WAL that the candidate lacks.
+ * Its position counts only with a refusal, which proves the end of its replay.
  */
 static bool
 owner_agrees(const struct promotion_facts *facts, const struct rule *rule,
@@ -313,7 +314,7 @@ owner_agrees(const struct promotion_facts *facts, const struct rule *rule,
 	const struct candidate *owner = find_data(facts, &rule->owner);
 
 	return owner != NULL && !owner->is_primary && !owner->has_grant &&
-	       !owner->building && !is_behind(asking, owner);
+	       decide_refusal_counts(owner) && !is_behind(asking, owner);
 }
 
 /*
@@ -422,8 +423,13 @@ decide_promotion_awaits(const struct promotion_facts *facts,
 		return node == facts->node;
 	if (verdict->veto == PROMOTION_FIRST_NEEDS_ALL)
 		return decide_promotion_candidate(facts, node) == NULL;
-	return verdict->veto == PROMOTION_TOO_FEW &&
-	       rule_names(verdict->rule, node);
+	if (verdict->veto == PROMOTION_TOO_FEW &&
+	    rule_names(verdict->rule, node))
+		return true;
+	return (verdict->veto == PROMOTION_TOO_FEW ||
+		   verdict->veto == PROMOTION_OWNER_ONLY) &&
+	       verdict->rule->owner.node == node &&
+	       find_data(facts, &verdict->rule->owner) != NULL;
 }
 
 const struct promotion_laggard *

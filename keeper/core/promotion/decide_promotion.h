@@ -19,12 +19,9 @@
  * is not satisfied, the verdict names it and the node that prevents the
  * promotion.
  *
- * Condition 2 uses the position that the owner reports; an owner without a
- * position is left out of the facts (promotion_facts.c). A crashed primary
- * normally answers only after it has replayed all its WAL. But if it crashed
- * before it had completed its first checkpoint as a primary, it answers
- * earlier with a position that is too low, and condition 2 does not detect
- * that.
+ * In condition 2 the owner must refuse too, because a refusal is proven only
+ * when the server has replayed all its WAL. A primary that has crashed before
+ * its first checkpoint answers during its recovery, with too low a position.
  *
  * An administrator can accept a loss: a forced promotion ignores the rules, and
  * max_lag_bytes waives an empty rule (decide_loss.h). The first promotion has

@@ -44,8 +44,6 @@
  *   (record/region.h).
  * - A server was started by hand and has WAL of its own (ran_alone() in
  *   decide_promotion.c).
- * - The old primary crashed soon after its promotion, and reports too low a
- *   position while it recovers (condition 2 in decide_promotion.h).
  *
  * doc/developers/safety.md describes most of these limits.
  *

@@ -345,6 +345,14 @@ class SerialRedo(Replay, Servers):
         self.assertFalse(self.has_replayed(self.first, end))
         self.promote(old)
         self.assertEqual(self.rows(old), 1000)
+        # Before its first checkpoint, a crashed primary answers while it still recovers.
+        self.write_locally(old, 1000)
+        end = self.end_of_wal()
+        self.kill(old)
+        self.start(old)
+        self.refuse(old)
+        self.assertTrue(self.has_replayed(old, end))
+        self.promote(old)
 
     def test_the_term_of_a_promotion_is_in_the_wal_and_survives_a_restart(self):
         self.kill(self.primary)

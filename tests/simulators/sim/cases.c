@@ -207,6 +207,8 @@ static const struct cases_row rows[] = {
 	  { .writes = 1, .grants = 1, .asks = 1 } },
 	{ "a term above all that were seen", FIRST_2, SIM_NO_TERM_SEEN, 400000,
 	  { .writes = 1, .grants = 1 } },
+	{ "the refusal of an old primary that may still recover", WORLD_2, SIM_NO_OWNER_REFUSAL, 400000,
+	  { .writes = 1, .grants = 1, .asks = 1, .changes = 1, .crashes = 1 } },
 	{ "refusing before being counted", WORLD_3, SIM_NO_REFUSING, 400000,
 	  { .writes = 1, .grants = 1 } },
 	{ "a refusal that was done now, not seen before", WORLD_3, SIM_NO_PRESENT_REFUSAL, 400000,

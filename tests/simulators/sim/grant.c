@@ -99,16 +99,22 @@ report(const struct world *world, unsigned node, bool has_refused)
 {
 	const struct sim_node *of = &world->nodes[node];
 	const struct sim_database *db = &of->db;
+	/* A former primary may be in crash recovery until its refusal is
+	 * proven. */
+	bool recovers = !db->primary && !has_refused &&
+			view_last_record(&of->view)->primary.node == node + 1;
 
 	return (struct sim_report){
 		.is_heard = 1,
 		.data = db->data,
-		.length = db->length,
+		.length = recovers ? 0 : db->length,
 		.known = db->known,
 		.is_primary = db->primary,
 		.has_grant = may_have_grant(world, node),
 		.is_refusing =
-		    !db->primary && (has_refused || db->was_refusing),
+		    !db->primary &&
+		    (has_refused || db->was_refusing ||
+			(recovers && seam_left_out == SIM_NO_OWNER_REFUSAL)),
 		.is_building = db->building != 0,
 	};
 }
@@ -142,8 +148,10 @@ candidate_of(const struct sim_report *report, unsigned node, unsigned candidate)
 					: 2 * (uint64_t)report->length + 2 } },
 	};
 
-	if (seam_left_out == SIM_NO_PRIMARY_STOPPED)
+	if (seam_left_out == SIM_NO_PRIMARY_STOPPED && of.is_primary) {
 		of.is_primary = false;
+		of.refusing = true;
+	}
 	if (seam_left_out == SIM_NO_GRANT_ENDED)
 		of.has_grant = false;
 	return of;

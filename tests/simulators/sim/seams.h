@@ -55,6 +55,7 @@ enum seam {
 	SIM_NO_WITNESSES,
 	SIM_NO_CLOSING,
 	SIM_NO_TERM_BARRIER,
+	SIM_NO_OWNER_REFUSAL,
 };
 
 extern enum seam seam_left_out;

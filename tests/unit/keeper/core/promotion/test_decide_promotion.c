@@ -173,6 +173,7 @@ acknowledged_alone(void)
 	record_add_rule(&record, &rule);
 	record_keep_last_rule(&record);
 	facts.candidates[1] = (struct candidate){ .data = { 1, { 10 } },
+		.refusing = true,
 		.position = { 1, { 100 } } };
 	return facts;
 }
@@ -193,6 +194,28 @@ a_switchover_needs_the_old_primary_as_standby(void)
 	facts.candidates[1].has_grant = false;
 	facts.candidates[1].position.lsn.bytes++;
 	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_OWNER_ONLY);
+}
+
+/* n1 has crashed soon after its promotion, and n3 has a commit that n2 lacks.
+ */
+static void
+an_old_primary_that_still_recovers_proves_nothing(void)
+{
+	struct promotion_facts facts = after_a_crash();
+	struct promotion_verdict verdict;
+
+	facts.candidates[1].position.lsn.bytes = 200;
+	facts.candidates[facts.ncandidates++] =
+	    (struct candidate){ .data = { 1, { 10 } },
+		    .position = { 1, { 50 } } };
+	CHECK_EQ(decide_promotion(&facts).veto, PROMOTION_IS_BEHIND);
+
+	facts = acknowledged_alone();
+	facts.candidates[1].refusing = false;
+	verdict = decide_promotion(&facts);
+	CHECK_EQ(verdict.veto, PROMOTION_OWNER_ONLY);
+	CHECK(decide_promotion_awaits(&facts, &verdict, 1));
+	CHECK(!decide_promotion_awaits(&facts, &verdict, 3));
 }
 
 static void
@@ -440,9 +463,11 @@ CHECK_CASES(a_standby_that_was_started_by_hand_counts_but_is_no_candidate,
     a_standby_that_does_not_refuse_does_not_count,
     data_built_anew_does_not_count, the_candidate_itself_must_refuse,
     the_old_primary_may_always_come_back,
-    a_switchover_needs_the_old_primary_as_standby, every_rule_must_be_answered,
-    one_group_of_a_rule_is_enough, the_first_promotion_needs_all_reports,
-    a_full_record_stops_promotions, whoever_may_has_the_latest_log_of_any_k,
+    a_switchover_needs_the_old_primary_as_standby,
+    an_old_primary_that_still_recovers_proves_nothing,
+    every_rule_must_be_answered, one_group_of_a_rule_is_enough,
+    the_first_promotion_needs_all_reports, a_full_record_stops_promotions,
+    whoever_may_has_the_latest_log_of_any_k,
     a_refusal_stays_while_it_is_counted_on,
     refusals_asked_for_in_another_state_of_the_record_are_none,
     a_refusal_is_needed_where_a_rule_counts_on_the_node,
