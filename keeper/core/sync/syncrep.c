@@ -505,7 +505,8 @@ syncrep_on_answer(struct database *database,
 {
 	struct syncrep *syncrep = &database->syncrep;
 
-	if (answer->id == syncrep->term_barrier.request) {
+	if (syncrep->term_barrier.request != 0 &&
+	    answer->id == syncrep->term_barrier.request) {
 		on_term_mark(database, answer, now);
 		return;
 	}
