@@ -50,11 +50,12 @@ add_external(
 		return why_fail(why,
 		    "gs_probackup cannot back up the tablespace in %.300s, because of a colon, blank or quote in that path",
 		    path);
-	return TEXT_APPEND(list->text, "%s%s", list->text[0] == '\0' ? "" : ":",
-		   path) ||
-	       why_fail(why,
-		   "gs_probackup cannot back up so many tablespaces outside the data directory: their paths exceed %d bytes in all",
-		   BACKUP_EXTERNAL_MAX);
+	if (TEXT_APPEND(
+		list->text, "%s%s", list->text[0] == '\0' ? "" : ":", path))
+		return true;
+	return why_fail(why,
+	    "gs_probackup cannot back up so many tablespaces outside the data directory: their paths exceed %d bytes in all",
+	    BACKUP_EXTERNAL_MAX);
 }
 
 bool

@@ -127,7 +127,7 @@ visit_database(void *context, const char *const columns[])
 	unsigned long before;
 	char sql[SQL_MAX];
 	struct why why;
-	bool ok;
+	bool ok = false;
 
 	if (columns[0] == NULL)
 		return false;

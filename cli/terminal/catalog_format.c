@@ -77,6 +77,8 @@ look_up(const struct catalog *catalog, const char *begin, size_t n)
 		return NULL;
 	memcpy(entry, begin, n);
 	entry[n] = '\0';
+	/* The result points into the catalog, never into "entry". */
+	/* cppcheck-suppress returnDanglingLifetime */
 	return catalog->find_entry(entry);
 }
 

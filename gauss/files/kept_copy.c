@@ -697,8 +697,9 @@ kept_copy_mark_damaged(const struct instance *instance, const char *copy)
 	static struct instance kept;
 
 	kept = *instance;
-	return TEXT_COPY(kept.datadir, copy) < (int)sizeof(kept.datadir) &&
-	       owner_file_write(&kept, DAMAGED, "", 0) == 0;
+	if (TEXT_COPY(kept.datadir, copy) >= (int)sizeof(kept.datadir))
+		return false;
+	return owner_file_write(&kept, DAMAGED, "", 0) == 0;
 }
 
 void

@@ -278,7 +278,7 @@ find_label(const struct log_reader *reader, struct log_line *line)
 
 	match.text = line->text;
 	match.n = strnlen(line->text, PREFIX_MAX);
-	for (int is_short = 0; is_short <= has_q; is_short++) {
+	for (int is_short = 0; is_short < (has_q ? 2 : 1); is_short++) {
 		match_prefix(&match, reader, is_short);
 		for (size_t i = 0; i < match.n; i++) {
 			if (match.ends[i] == 0 ||
