@@ -61,7 +61,8 @@ examine_entry(
 	snprintf(ret_entry->path, ENTRY_MAX, "%s/%s", present->datadir, name);
 	snprintf(
 	    ret_entry->content, ENTRY_MAX, "%s/%s/.", present->datadir, name);
-	(void)restore_datadir_inner(present->datadir, inner);
+	if (!restore_datadir_inner(present->datadir, inner))
+		inner[0] = '\0';
 	if (lstat(ret_entry->path, &st) != 0)
 		ret_entry->kind = ENTRY_MISSING;
 	else if (strcmp(name, MARK) == 0 || strcmp(name, "pg_log") == 0 ||

@@ -114,8 +114,8 @@ measure_disk(const struct instance *owner, const char *directory,
 {
 	char parent[PATH_MAX];
 	struct owner_euid saved;
-	struct statvfs fs;
-	struct stat st;
+	struct statvfs fs = { 0 };
+	struct stat st = { 0 };
 	int error = EPERM;
 
 	TEXT_COPY(parent, directory);
