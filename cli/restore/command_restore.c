@@ -43,16 +43,26 @@ struct restore_state {
 	struct restore restore;
 	struct restore_progress progress;
 	struct restore_result result;
-	enum restore_action last; /* that this attempt has begun */
-	bool was_asked;           /* before the recovery */
+	/* The latest step that this process has begun. */
+	enum restore_action last;
+	/* The user has already been shown the plan and the question. */
+	bool was_asked;
 	struct moment promoted;
 	struct restore_plan plan;
-	/* The plan is made once after each act, so an answer refers to it. */
+	/*
+	 * has_plan: the nodes have been queried at least once. is_planned: the
+	 * plan was made after the latest step. It is not remade before the next
+	 * step, so that the user confirms the plan that is carried out.
+	 */
 	bool has_plan, is_planned;
-	bool may_delete; /* of a part's request */
+	/*
+	 * When this node works for another node's command: the user has agreed
+	 * that this node's former data is deleted.
+	 */
+	bool may_delete;
 };
 
-/* A shutdown writes all dirty pages. */
+/* The wait for the stop is long, because a shutdown writes all dirty pages. */
 #define STOP_WAIT "--wait=1800"
 #define STEP_MS   1860000
 
@@ -91,8 +101,11 @@ stop_everywhere(const struct restore *restore, struct why *why)
 	return ok;
 }
 
-/* Pacemaker does not retry a start that has failed with the former data. A
- * cleanup would disturb a primary that already serves the restored data. */
+/*
+ * Enables the resource, after a cleanup, because Pacemaker does not retry a
+ * start that has failed with the former data. Does nothing if a primary already
+ * serves the restored data, because a cleanup would disturb it.
+ */
 static bool
 start_everywhere(const struct restore *restore, struct why *why)
 {
@@ -118,7 +131,11 @@ supersede_others(struct restore *restore, struct why *why)
 	return run_step(argv, why);
 }
 
-/* An interrupted command may have renamed the directory already. */
+/*
+ * Moves this node's former data out of the way: renames the data directory, or
+ * empties it if its data was given up. An interrupted command may have renamed
+ * the directory already.
+ */
 static bool
 keep_present(const struct restore *restore, struct why *why)
 {
@@ -155,8 +172,11 @@ write_mark(struct restore *restore, struct why *why)
 	return restore_mark_write(&restore->restored, &restore->mark, why);
 }
 
-/* Without this note, only later backups lead to the times after the restore.
- * A drill with another cluster's backups leaves no note there. */
+/*
+ * Records the target time of this restore in the WAL archive. Without that
+ * record, a time after this restore can be restored only from a later backup.
+ * Nothing is recorded in the archive of another cluster, as in a drill.
+ */
 static void
 note_target(const struct restore_state *state)
 {
@@ -176,7 +196,11 @@ note_target(const struct restore_state *state)
 		    state->restore.mark.time_s, result->log.target_s);
 }
 
-/* Hours may have passed since the plan was made. */
+/*
+ * Returns true if this node may still give up its former data. The plan is made
+ * again, because hours may have passed. *ret_copies is set to true if the data
+ * must be copied before it is deleted.
+ */
 static bool
 may_give_up(
     const struct restore_state *state, bool *ret_copies, struct why *why)
@@ -223,8 +247,11 @@ give_up_present(const struct restore_state *state, struct why *why)
 	return ok;
 }
 
-/* Inside the data directory, the mark commits the restore, and RESTORE_START
- * moves the files. */
+/*
+ * Renames the restored directory to the data directory. If the data directory
+ * was emptied instead, writing gaussha.restored into it commits the restore,
+ * and RESTORE_START later moves the files up from a subdirectory.
+ */
 static bool
 move_restored(const struct restore *restore, struct why *why)
 {
@@ -250,7 +277,10 @@ move_restored(const struct restore *restore, struct why *why)
 	return ok;
 }
 
-/* Does the steps up to the question, or those after it, on the plan's host. */
+/*
+ * Runs the restore on the other node that has begun it (plan.host): either the
+ * steps before the user's confirmation, or those after it.
+ */
 static bool
 act_elsewhere(struct restore_state *state, struct why *why)
 {
@@ -364,8 +394,11 @@ is_within(const char *path, const char *directory)
 	return strncmp(path, directory, n) == 0 && path[n] == '/';
 }
 
-/* Finds the backup.  The command works inside the data directory if the backup
- * cannot be unpacked beside it, or could not replace it from there. */
+/*
+ * Finds the backup to unpack. Switches to a restore inside the data directory
+ * if the backup does not fit beside that directory, or if that directory cannot
+ * be renamed.
+ */
 static bool
 observe_source(struct restore_state *state, struct why *why)
 {
@@ -418,7 +451,10 @@ observe_directory(struct restore_state *state, struct why *why)
 	       observe_recovery(state, why);
 }
 
-/* The first survey also finds the node that has begun this restore. */
+/*
+ * Queries all nodes for their sizes and free space. The first query also finds
+ * the node that has begun this restore.
+ */
 static bool
 survey_nodes(struct restore_state *state, struct why *why)
 {
@@ -456,7 +492,10 @@ make_plan(struct restore_state *state)
 		state->progress.no_plan = reason;
 }
 
-/* A plan that was confirmed stays. */
+/*
+ * Returns true if the plan must be made again. A plan that the user has
+ * confirmed is never replaced.
+ */
 static bool
 needs_plan(const struct restore_state *state)
 {
@@ -466,8 +505,11 @@ needs_plan(const struct restore_state *state)
 		       !state->progress.is_part));
 }
 
-/* The backups' storage may hang, so it is not read once the result is accepted.
- * The term is final only after the stop. */
+/*
+ * The backups' storage may hang, so it is not read once the user has accepted
+ * the recovered data. The cluster is still observed after the stop, because the
+ * term (the counter of promotions) is final only then.
+ */
 static bool
 observe(void *context, struct why *why)
 {
@@ -503,7 +545,10 @@ observe(void *context, struct why *why)
 	return true;
 }
 
-/* A part ends before the question, or after the promotion. */
+/*
+ * A run on behalf of another node (is_part) ends before the step that asks the
+ * user, or, if the user has confirmed, after the promotion.
+ */
 static struct driver_step
 decide(
     const void *context, const struct driver_attempt *attempt, struct why *why)
@@ -532,9 +577,12 @@ pose_question(struct restore_state *state, struct driver_question *question)
 	state->was_asked = true;
 }
 
-/* Shows how far the recovery has come. A question before the recovery is
- * enough, unless the archive has added to a named directory, or has ended too
- * soon. */
+/*
+ * Shows how far the recovery has come, and asks for confirmation. A user who
+ * has confirmed before the recovery is asked again only if a named directory
+ * was recovered with a recovery.conf, or if a recovery inside the data
+ * directory has missed its target.
+ */
 static bool
 describe_result(struct restore_state *state,
     const struct driver_attempt *attempt, struct driver_question *question,
@@ -633,7 +681,10 @@ static const struct driver_command restore_command = {
 	.act = act,
 };
 
-/* The node that asks has the cluster's lock. */
+/*
+ * Takes only this node's lock, because the requesting node holds the cluster's
+ * lock.
+ */
 bool
 restore_part_run(const struct restore_request *request,
     struct restore_outcome *ret_outcome, struct why *why)
@@ -657,8 +708,11 @@ restore_part_run(const struct restore_request *request,
 	return ok;
 }
 
-/* A command with a relative time cannot be repeated, so the administrator must
- * see which time it means. */
+/*
+ * Parses --to. A relative time such as "10 minutes ago" would mean another time
+ * if the command were repeated, so the absolute time is printed, and --yes is
+ * refused.
+ */
 static bool
 parse_time(const struct arguments *arguments, struct restore_order *order,
     struct why *why)
@@ -714,7 +768,11 @@ parse_order(const struct arguments *arguments, struct restore_order *ret_order,
 	return parse_time(arguments, ret_order, why);
 }
 
-/* Another node may show the command as advice, and on another day. */
+/*
+ * Makes the time and the directory absolute in the recorded command line. After
+ * an interruption the user is advised to repeat that line, possibly on another
+ * node or on another day.
+ */
 static void
 pin_order(const struct arguments *arguments, const struct restore_order *order)
 {

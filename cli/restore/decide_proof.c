@@ -14,7 +14,10 @@ decide_proof_outcome(const struct proof_facts *facts)
 	return PROOF_FAILED;
 }
 
-/* It validates the backup before it writes anything. */
+/*
+ * gs_probackup validates the backup before it writes anything, and these words
+ * are from its messages about a failed validation.
+ */
 bool
 decide_proof_blames_backup(const char *error)
 {

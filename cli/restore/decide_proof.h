@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_proof.h - says whether a proof that has not passed shows that the
- * backup is bad. Pure.
+ * decide_proof.h - decides whether a failed proof (a trial restore of a backup)
+ * shows that the backup is bad. Pure.
  */
 #ifndef CLI_RESTORE_DECIDE_PROOF_H
 #define CLI_RESTORE_DECIDE_PROOF_H
@@ -10,19 +10,29 @@
 
 #include "cli/restore/restore_proof.h"
 
-/* About a proof that has failed after the backup was unpacked. */
+/* Facts about a trial restore that has failed after the backup was unpacked. */
 struct proof_facts {
 	bool is_disk_full;
-	bool has_begun;   /* the server came as far as its recovery */
-	bool was_stopped; /* by another process, or it died without an error */
+	bool has_begun; /* the server came as far as its recovery */
+	/*
+	 * Another process has stopped the server, or the server has died
+	 * without logging an error.
+	 */
+	bool was_stopped;
 	bool lacks_memory;
-	/* A failover may have replaced the WAL with the mark. */
+	/*
+	 * A node may have been promoted during the trial, so the WAL with the
+	 * trial's restore point may have been replaced.
+	 */
 	bool has_new_term;
 };
 
 enum proof_outcome decide_proof_outcome(const struct proof_facts *facts);
 
-/* For the first error of gs_probackup restore. */
+/*
+ * Returns true if this error, the first that gs_probackup restore has printed,
+ * means that the backup is damaged.
+ */
 bool decide_proof_blames_backup(const char *error);
 
 #endif

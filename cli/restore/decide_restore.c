@@ -61,9 +61,10 @@ can_replace(const struct restore_facts *facts, struct why *why)
 }
 
 /*
- * A backup that was restored in place may have the mark, too, because backups
- * copy it. So the mark counts there only while the cluster runs that data.
- * Otherwise the restore begins anew, which is always safe.
+ * A backup that was unpacked into the data directory may have a current
+ * gaussha.restored too, because backups copy that file. So for such a restore
+ * in place the file counts only while the cluster runs that data. Otherwise the
+ * restore begins anew, which is always safe.
  */
 bool
 decide_restore_has_replaced(const struct restore_facts *facts)
@@ -89,7 +90,11 @@ decide_restore(const struct restore_facts *facts, struct why *ret_why)
 	return can_replace(facts, ret_why) ? RESTORE_BEGINS : RESTORE_REFUSED;
 }
 
-/* A backup is a copy of the primary's history, and can be restored again. */
+/*
+ * A backup needs no confirmation before its recovery, because it can be
+ * unpacked again. The data directory or a kept copy may be the only one with
+ * its data.
+ */
 bool
 decide_restore_asks_first(const struct restore_facts *facts, bool is_yes)
 {
@@ -103,7 +108,10 @@ decide_restore_asks_first(const struct restore_facts *facts, bool is_yes)
 	return decide_overwrite(&directory) != OVERWRITE_ALLOWED;
 }
 
-/* The replay lets the data grow, and the node's database needs room too. */
+/*
+ * Adds a tenth because the data grows during the replay, and a reserve for the
+ * database that runs on this node.
+ */
 uint64_t
 decide_restore_room(const struct restore_disk *disk, uint64_t data_mb)
 {
@@ -152,8 +160,11 @@ decide_restore_recovery(const struct recovery_facts *facts, struct why *ret_why)
 	return RECOVERY_REFUSED;
 }
 
-/* The WAL of an earlier restore continues the backup as well as the original
- * WAL does, and its first commit is later than the target too. */
+/*
+ * After an earlier restore, the archive has WAL that continues the backup just
+ * as the original WAL did. Its first commit is later than the target, so a
+ * recovery stops there and only seems to have reached the target.
+ */
 bool
 decide_restore_reached(const struct reach_facts *facts, struct why *ret_why)
 {
@@ -192,7 +203,11 @@ decide_restore_time(unsigned now_s, unsigned parameter_s, unsigned mark_s)
 	const unsigned year_s = 366 * 24 * 3600;
 	unsigned latest = parameter_s;
 
-	/* The owner can write the mark, and must not use up the numbers. */
+	/*
+	 * The database's owner can write mark_s into gaussha.restored. A time
+	 * more than a year ahead is ignored, because it could exhaust the
+	 * range.
+	 */
 	if (mark_s > latest && (mark_s <= now_s || mark_s - now_s <= year_s))
 		latest = mark_s;
 	return now_s > latest ? now_s : latest + 1;
@@ -212,7 +227,10 @@ act(enum restore_action action, const struct restore_facts *facts,
 	struct driver_step step = { .verdict = DRIVER_ACT,
 		.action = action,
 		.asks = action == RESTORE_ACCEPT || action == RESTORE_HALT,
-		/* The data directory is being replaced. */
+		/*
+		 * Do not observe again while the data directory is being
+		 * replaced.
+		 */
 		.keeps_facts = action >= RESTORE_MARK &&
 			       action != RESTORE_PROMOTE &&
 			       action != RESTORE_ORDER,
@@ -237,7 +255,10 @@ act(enum restore_action action, const struct restore_facts *facts,
 	return step;
 }
 
-/* The archive may have more WAL by now than an earlier attempt has found. */
+/*
+ * Returns true if an earlier attempt's directory should be unpacked anew. That
+ * includes a missed target, because the archive may have more WAL by now.
+ */
 static bool
 is_spoiled(const struct restore_progress *progress)
 {
@@ -246,7 +267,11 @@ is_spoiled(const struct restore_progress *progress)
 		   progress->missed.text[0] != '\0');
 }
 
-/* The node that asks the questions has not asked this one. */
+/*
+ * Returns the next step towards deleting this node's former data. A run on
+ * behalf of another node refuses to begin that, because the user there has not
+ * been asked about it.
+ */
 static struct driver_step
 give_up_step(const struct restore_facts *facts,
     const struct restore_progress *progress, enum restore_action last,
@@ -296,8 +321,11 @@ prepare_step(const struct restore_facts *facts,
 	return progress->recovery == RECOVERY_REFUSED ? refusal : step;
 }
 
-/* The other node does all steps up to the question in RESTORE_RECOVER, and the
- * rest in RESTORE_START. */
+/*
+ * Returns the next step if another node has begun the restore. That node runs
+ * all steps before the user's confirmation during RESTORE_RECOVER, and the rest
+ * during RESTORE_START.
+ */
 static struct driver_step
 step_elsewhere(const struct restore_facts *facts,
     const struct restore_progress *progress, enum restore_action last,
@@ -312,7 +340,10 @@ step_elsewhere(const struct restore_facts *facts,
 				    : act(RESTORE_ACCEPT, facts, progress);
 }
 
-/* A rebuild takes as long as it takes. */
+/*
+ * Returns the next step after the promotion. A running rebuild is awaited
+ * without a timeout.
+ */
 static struct driver_step
 follow_step(const struct restore_facts *facts,
     const struct restore_progress *progress,

@@ -23,37 +23,65 @@ struct restore_facts {
 	const char *directory; /* the restored one */
 	const char *datadir;
 	bool has_majority, is_paused, is_mixed, is_lite;
-	bool is_cascade; /* this node follows a standby */
+	bool is_cascade; /* this node replicates from a standby */
 	bool has_scheduled_backups;
 	bool exists;
 	bool is_in_place; /* the directory is datadir */
 	bool is_kept_copy;
-	/* It has a backup_label, or this command has begun to recover it. */
+	/*
+	 * The restored directory has a backup_label, or gaussha restore has
+	 * begun to recover it.
+	 */
 	bool is_backup;
-	bool is_beside;   /* it has the same parent */
-	bool is_of_other; /* it is the datadir of another resource */
-	/* Why it cannot replace datadir by renaming, or "". */
+	/* The restored directory has the same parent as datadir. */
+	bool is_beside;
+	/* The restored directory is the data directory of another resource. */
+	bool is_of_other;
+	/*
+	 * Why the restored directory cannot replace datadir by renaming, or "".
+	 */
 	const char *obstacle;
-	/* The cluster manages a database on this node, or on any node. */
+	/*
+	 * The cluster manages a database on this node (is_started_here), or on
+	 * any node (is_started).
+	 */
 	bool is_started_here, is_started;
-	bool is_disabled; /* the resource */
-	/* There is no primary, or this node is the primary or streams. */
+	bool is_disabled; /* the resource is disabled in Pacemaker */
+	/*
+	 * This node is assumed to have the latest commits: it is the primary or
+	 * streams WAL, or there is no primary, or the resource is disabled.
+	 */
 	bool has_latest;
-	/* The directory is inside datadir, and datadir's own data has been
-	 * given up for it: restore_datadir.h. */
+	/*
+	 * is_inside: the restored directory is a subdirectory of datadir.
+	 * is_given_up: a restore has marked datadir as half built in order to
+	 * delete its data (see restore_datadir.h).
+	 */
 	bool is_inside, is_given_up;
-	/* The directory was named, and datadir cannot be renamed: it is given
-	 * up after the recovery, and gets a copy of the directory's files. */
+	/*
+	 * The user has named the restored directory, and datadir cannot be
+	 * renamed. So datadir is emptied after the recovery, and the restored
+	 * files are copied into it.
+	 */
 	bool is_copied_in;
-	/* datadir has the mark of the cluster's last restore.  If the directory
-	 * was named, that restore was from this directory on this node. */
+	/*
+	 * The file gaussha.restored in datadir has the time of the cluster's
+	 * last restore. If the user has named a directory, the file also names
+	 * that directory on this node as the source.
+	 */
 	bool is_marked;
 
 	bool has_time; /* --to: the command unpacks the backup */
-	bool is_own; /* the command has chosen the directory, and may delete it
-		      */
-	bool is_empty; /* or missing */
-	/* The directory, and datadir, were unpacked for that time. */
+	/*
+	 * The command, not the user, has chosen the restored directory, and may
+	 * therefore delete it.
+	 */
+	bool is_own;
+	bool is_empty; /* the restored directory is empty or missing */
+	/*
+	 * The restored directory (is_unpacked) or datadir (is_datadir_unpacked)
+	 * holds a backup that was unpacked for the time of --to.
+	 */
 	bool is_unpacked, is_datadir_unpacked;
 };
 
@@ -76,14 +104,21 @@ struct restore_disk {
 	uint64_t total_mb, free_mb;
 };
 
-/* Returns the free space that unpacking so much data needs. */
+/*
+ * Returns the free space that is needed to unpack a backup of data_mb megabytes
+ * on this disk.
+ */
 uint64_t decide_restore_room(const struct restore_disk *disk, uint64_t data_mb);
 
 struct recovery_facts {
 	const char *directory;
 	bool is_running;
-	bool has_log;     /* gaussha restore has started a server in it */
-	bool has_sockets; /* their directory: that recovery is unfinished */
+	bool has_log; /* gaussha restore has started a server there */
+	/*
+	 * The directory for the recovering server's sockets still exists, so
+	 * that recovery is unfinished.
+	 */
+	bool has_sockets;
 	bool has_conf, has_done; /* recovery.conf, recovery.done */
 	bool has_label;          /* backup_label */
 	enum control_state state;
@@ -101,16 +136,24 @@ enum recovery_step decide_restore_recovery(
 
 struct reach_facts {
 	bool has_conf, has_target;
-	bool has_stopped; /* at a target */
-	/* The times of the commit at which it stopped, and of the first restore
-	 * after the target; 0: none. */
+	bool has_stopped; /* the recovery has stopped at its target */
+	/*
+	 * stop_s: the time of the commit at which the recovery stopped.
+	 * next_restore_s: the time of the first restore that was made after the
+	 * target time. Each is 0 if there is none.
+	 */
 	time_t stop_s, next_restore_s;
-	/* Without a target: the archive's directory has no WAL, or so many
-	 * files beyond the end of the recovery. */
+	/*
+	 * Only for a recovery without a target: whether the archive has no WAL
+	 * at all, and how many of its files lie beyond the end of the recovery.
+	 */
 	bool is_archive_empty;
 	size_t nbeyond;
-	/* A file that a replayed one has displaced without a failover or
-	 * restore, or "". */
+	/*
+	 * An archived WAL file that was replaced by a file of the same name
+	 * although no failover or restore explains that, or "". The recovery
+	 * has replayed the replacement.
+	 */
 	char displaced[WAL_DISPLACED_NAME_MAX];
 };
 
@@ -119,46 +162,68 @@ struct reach_facts {
 bool decide_restore_reached(
     const struct reach_facts *facts, struct why *ret_why);
 
-/* Returns true if the restored node may be promoted by force: no other node was
- * granted a term since the restore, and so none has commits that it lacks. */
+/*
+ * Returns true if the restored node may be promoted by force: no other node has
+ * become the primary since the restore, so none has commits that the restored
+ * node lacks. A term is the counter of promotions.
+ */
 bool decide_restore_may_force(
     uint64_t term_before, uint64_t term_now, bool is_last_primary);
 
-/* Returns the time for a new restore: later than both earlier ones, even if the
- * clock was set back. */
+/*
+ * Returns the time that identifies a new restore. It is later than the resource
+ * parameter "restored" (parameter_s) and than the time in gaussha.restored
+ * (mark_s), even if the clock was set back.
+ */
 unsigned decide_restore_time(
     unsigned now_s, unsigned parameter_s, unsigned mark_s);
 
 enum restore_rebuilds {
 	REBUILDS_AWAITED,
 	REBUILDS_RUN,
-	REBUILDS_DUE,  /* a node waits for an order that the answer covers */
+	/*
+	 * A node waits for a rebuild request, and the user has confirmed a plan
+	 * that allows this request.
+	 */
+	REBUILDS_DUE,
 	REBUILDS_HELD, /* the remaining nodes wait for an administrator */
 	REBUILDS_DONE,
 };
 
 /* How far the restore has come. A text that does not apply is "". */
 struct restore_progress {
-	/* Until the cluster is stopped. */
-	struct why no_backup; /* why none can be unpacked */
+	/*
+	 * The following members, up to way_back, are updated only until the
+	 * user accepts the recovered data.
+	 */
+	struct why no_backup; /* why no backup can be unpacked */
 	struct why no_plan;   /* why decide_restore_plan() refuses */
-	/* Another node has begun this restore, and does its steps. */
+	/*
+	 * is_elsewhere: another node has begun this restore, and runs its
+	 * steps. has_replaced_there: that node's data is replaced already.
+	 */
 	bool is_elsewhere, has_replaced_there;
-	/* This command does the steps for another node, which asks the
-	 * questions, and may have been answered. */
+	/*
+	 * is_part: this process runs the steps on behalf of the command on
+	 * another node. is_confirmed: the user has confirmed the restore there.
+	 */
 	bool is_part, is_confirmed;
 	enum recovery_step recovery;
 	struct why refusal; /* of RECOVERY_REFUSED */
 	bool has_failed;    /* the last recovery has ended with an error */
 	struct why missed;  /* why the target was not reached */
-	/* The prefix of an error while the former data is still valid. */
+	/*
+	 * The prefix for error messages that tells the user how to continue, or
+	 * how to return to the former data while that is still valid.
+	 */
 	struct why way_back;
 
 	/* After the promotion. */
 	enum restore_rebuilds rebuilds;
 	struct why awaited;
 	int percent;
-	unsigned due; /* the member of the plan, for REBUILDS_DUE */
+	/* For REBUILDS_DUE: the index of the waiting node in the plan. */
+	unsigned due;
 };
 
 /*
@@ -168,22 +233,34 @@ struct restore_progress {
  */
 enum restore_action {
 	RESTORE_NOTHING,
-	RESTORE_DISCARD, /* the directory of an earlier attempt */
-	/* These three only inside the data directory. */
+	RESTORE_DISCARD, /* deletes the directory of an earlier attempt */
+	/*
+	 * The next three steps run only for a restore inside the data
+	 * directory. They archive the last WAL, stop the database, and delete
+	 * this node's former data.
+	 */
 	RESTORE_ARCHIVE,
-	RESTORE_HALT, /* asks, and stops the database */
+	RESTORE_HALT, /* asks the user, and stops the database */
 	RESTORE_GIVE_UP,
 	RESTORE_UNPACK,
 	RESTORE_RECOVER,
-	RESTORE_ACCEPT, /* asks, and closes the directory if it was opened */
+	/*
+	 * Asks the user to accept the recovered data, and stops a server that
+	 * gaussha copy open has started on it.
+	 */
+	RESTORE_ACCEPT,
 	RESTORE_STOP,
 	RESTORE_MARK,
-	RESTORE_KEEP,      /* renames or empties the data directory */
-	RESTORE_SUPERSEDE, /* sets the parameter "restored" */
-	RESTORE_MOVE,      /* renames the restored directory */
+	RESTORE_KEEP, /* renames or empties the data directory */
+	/*
+	 * Sets the resource parameter "restored" to the time of this restore,
+	 * so that no agent starts data from before the restore.
+	 */
+	RESTORE_SUPERSEDE,
+	RESTORE_MOVE, /* moves the restored data into datadir */
 	RESTORE_START,
 	RESTORE_PROMOTE,
-	RESTORE_ORDER, /* the rebuild of a node */
+	RESTORE_ORDER, /* requests the rebuild of a standby */
 	RESTORE_REPORT,
 };
 

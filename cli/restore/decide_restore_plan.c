@@ -6,7 +6,11 @@
 #include "gauss/decide_room.h"
 #include "lib/why.h"
 
-/* A directory of the same name may have other data on each node. */
+/*
+ * Ranks node i as the node on which the restore continues; the highest rank
+ * wins. A named directory may hold different data on each node, so if this node
+ * has one, another node's result counts only after an interruption.
+ */
 static unsigned
 rank_as_host(const struct restore_plan *plan, unsigned i, bool has_time,
     bool is_interrupted)
@@ -32,8 +36,11 @@ decide_restore_host(
 	return host;
 }
 
-/* Until the replay has ended, the data may grow by its WAL, but hardly beyond
- * the present size. */
+/*
+ * Returns the size of the restored data. Before the recovery it is an estimate:
+ * the backup may grow by the WAL to replay, but hardly beyond the size of the
+ * present database.
+ */
 static int64_t
 find_needed_mb(const struct restore_plan *plan)
 {
@@ -51,8 +58,11 @@ find_needed_mb(const struct restore_plan *plan)
 	return MAX(mb, MIN(mb + amounts->replay_mb, present_mb));
 }
 
-/* The agent decides later, when the sizes have changed a little.  It keeps the
- * data whenever it can, so a wrong warning costs nothing. */
+/*
+ * Adds 5% to the agent's limit, because the agent decides later, when the sizes
+ * have changed a little. The agent keeps the former data whenever it can, so a
+ * needless warning of deletion does no harm.
+ */
 int64_t
 decide_restore_keeping_mb(const struct restore_plan *plan)
 {
@@ -70,7 +80,11 @@ can_rename(const struct restore_plan *plan, const struct restore_survey *node)
 	       node->free_mb >= decide_restore_keeping_mb(plan);
 }
 
-/* The files of a tablespace elsewhere are renamed on their own disk. */
+/*
+ * Returns true if a node that cannot rename its data directory has room to copy
+ * it into the parent directory. Tablespaces outside the data directory are not
+ * copied, but renamed on their own disks.
+ */
 static bool
 can_copy(const struct restore_plan *plan, const struct restore_survey *node)
 {
@@ -106,7 +120,11 @@ fate_of_standby(
 						      : FATE_DELETED;
 }
 
-/* The host's WAL stays until the backup is recovered. */
+/*
+ * Decides what becomes of the former data on the node that recovers the backup.
+ * Its WAL does not count as free space, because the WAL is deleted only after
+ * the recovery.
+ */
 static enum restore_fate
 fate_of_host(const struct restore_plan *plan)
 {
@@ -114,7 +132,10 @@ fate_of_host(const struct restore_plan *plan)
 
 	if (node->has_replaced)
 		return FATE_RESTORED;
-	/* In place, the administrator has removed the former data. */
+	/*
+	 * If the backup is restored into the data directory itself, the
+	 * administrator has removed the former data.
+	 */
 	if (!node->has_data || node->is_in_place)
 		return FATE_EMPTY;
 	if (!plan->is_inside)
@@ -149,7 +170,10 @@ seconds_for(const struct restore_plan *plan, int64_t mb)
 	return (mb + plan->mb_per_s - 1) / plan->mb_per_s;
 }
 
-/* The standbys copy the primary at the same time, and share its speed. */
+/*
+ * Estimates how long clients have no database, and how long they cannot write.
+ * The standbys copy the primary at the same time, and share its speed.
+ */
 static void
 estimate(struct restore_plan *plan)
 {
@@ -218,7 +242,10 @@ decide_restore_plan(struct restore_plan *plan, struct why *ret_why)
 	for (unsigned i = 0; i < plan->n; i++) {
 		struct restore_member *member = &plan->members[i];
 
-		/* Otherwise that copy is from an earlier restore. */
+		/*
+		 * Until this restore has replaced the data, a kept copy that a
+		 * node reports is from an earlier restore.
+		 */
 		member->survey.has_copy &=
 		    plan->members[plan->host].survey.has_replaced;
 		member->fate = i == plan->host ? fate_of_host(plan)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_restore_plan.h - foresees a restore: on which node it runs, what
- * becomes of each node's data, and how long the clients wait.  Pure.
+ * decide_restore_plan.h - plans a restore: on which node it runs, what becomes
+ * of each node's data, and how long the clients wait. Pure.
  */
 #ifndef CLI_RESTORE_DECIDE_RESTORE_PLAN_H
 #define CLI_RESTORE_DECIDE_RESTORE_PLAN_H
@@ -13,41 +13,63 @@
 
 struct why;
 
-/* A node's reply.  Sizes are without the WAL. */
+/*
+ * What one node reports about its data and its free space before a restore.
+ * Only wal_mb includes the WAL.
+ */
 struct restore_survey {
-	bool has_data;   /* a database that is not half built */
-	bool has_latest; /* no primary has commits that it does not receive */
-	bool can_rename; /* its data directory */
+	/* The data directory has a database that is not half built. */
+	bool has_data;
+	/*
+	 * The node is assumed to have the latest commits: it is the primary or
+	 * streams WAL, or no primary runs.
+	 */
+	bool has_latest;
+	bool can_rename; /* the data directory can be renamed */
 	int64_t data_mb, wal_mb;
 	int64_t free_mb; /* on all disks of its data */
-	/* The data is on several disks, and that of the data directory, or
-	 * another one, has no room for its share a second time. */
+	/*
+	 * For data on several disks: the disk of the data directory (own), or
+	 * another disk (other), has no room for a second copy of its share of
+	 * the data.
+	 */
 	bool is_own_disk_short, is_other_disk_short;
-	/* In the parent directory; 0 if the owner may not write there. */
+	/*
+	 * The free space in the data directory's parent; 0 if the database's
+	 * owner may not write there.
+	 */
 	int64_t beside_mb;
-	bool is_parent_apart; /* on another disk */
+	/* The parent is on another disk than the data directory. */
+	bool is_parent_apart;
 
 	/* About the cluster's last restore. */
-	bool is_superseded; /* its data is from before */
-	bool has_copy;      /* it has kept its former data */
+	bool is_superseded; /* the node's data is older than that restore */
+	bool has_copy;      /* the node has kept its former data */
 
 	/* About the restore that is planned. */
 	bool has_directory, has_begun;
 	bool is_in_place, is_copied_in; /* see struct restore_facts */
-	bool has_replaced;              /* its data is the result */
-	bool is_origin;                 /* and was restored here, not copied */
-	int64_t restored_mb;            /* in that directory; 0: unknown */
+	/* The node's data directory already has the result of this restore. */
+	bool has_replaced;
+	/* That data was restored on this node, not copied from another node. */
+	bool is_origin;
+	/* The size of the directory that is to be restored; 0: unknown. */
+	int64_t restored_mb;
 };
 
 /* What becomes of a node's former data. */
 enum restore_fate {
 	FATE_UNKNOWN,  /* the node has not replied, and keeps its data */
-	FATE_RESTORED, /* it is replaced already */
+	FATE_RESTORED, /* the data has been replaced already */
 	FATE_EMPTY,
 	FATE_RENAMED,
-	FATE_COPIED, /* into the parent directory */
+	FATE_COPIED, /* the data is copied into the parent directory */
 	FATE_DELETED,
-	FATE_TOO_SMALL, /* it stays, because the restored data cannot fit */
+	/*
+	 * The data stays, because the restored data would not fit even without
+	 * it.
+	 */
+	FATE_TOO_SMALL,
 };
 
 struct restore_member {
@@ -55,11 +77,14 @@ struct restore_member {
 	bool has_replied;
 	struct restore_survey survey;
 	enum restore_fate fate;
-	bool is_ordered; /* this command has requested its rebuild */
+	bool is_ordered; /* this command has requested the node's rebuild */
 };
 
 #define RESTORE_MEMBERS_MAX (SETTINGS_NODES_MAX + 1)
-/* Assumed for a stop and a start of all nodes, and without a measured speed. */
+/*
+ * For the estimate of the downtime: the seconds that a stop and a start of all
+ * nodes take, and the speed of copying if none was measured.
+ */
 #define RESTORE_RESTART_S 30
 #define RESTORE_MB_PER_S  100
 
@@ -67,7 +92,11 @@ struct restore_plan {
 	unsigned n;
 	struct restore_member
 	    members[RESTORE_MEMBERS_MAX]; /* this node first */
-	unsigned host; /* recovers the data, and becomes the primary */
+	/*
+	 * The index of the member that recovers the backup and becomes the
+	 * primary.
+	 */
+	unsigned host;
 	/* The host's data directory is emptied, not renamed. */
 	bool is_inside;
 	bool is_recovered;
@@ -77,20 +106,33 @@ struct restore_plan {
 		int64_t mb_per_s;             /* 0: not measured */
 	} amounts;
 
-	/* decide_restore_plan() sets the rest, and the fates. */
+	/*
+	 * decide_restore_plan() sets the following fields, and each member's
+	 * "fate".
+	 */
 	int64_t needed_mb, mb_per_s;
-	int64_t down_s;   /* without a database */
-	int64_t writes_s; /* without writes; -1: until a further node returns */
-	int roomy; /* a node that need not give up its data first, or -1 */
+	int64_t down_s; /* how long clients have no database */
+	/* How long clients cannot write; -1: until another node returns. */
+	int64_t writes_s;
+	/*
+	 * The index of a node that has room to recover the backup while the
+	 * database still serves, if the host has not; otherwise -1.
+	 */
+	int roomy;
 };
 
-/* Returns the member that has begun this restore, or else 0.  is_interrupted:
- * the cluster has the mark of an unfinished restore. */
+/*
+ * Returns the index of the member that has begun this restore, or else 0 (this
+ * node). is_interrupted is true if a gaussha restore is recorded as unfinished.
+ */
 unsigned decide_restore_host(
     const struct restore_plan *plan, bool has_time, bool is_interrupted);
 
-/* Returns false and sets *ret_why if the restore could not end with a database
- * that accepts writes, or would delete the only former data. */
+/*
+ * Fills in the plan. Returns false and sets *ret_why if the restore could not
+ * end with a database that accepts writes, or would delete the only copy of the
+ * former data.
+ */
 bool decide_restore_plan(struct restore_plan *plan, struct why *ret_why);
 
 /* Returns the free space with which a standby surely keeps its data. */
@@ -101,8 +143,10 @@ bool decide_restore_stops_first(const struct restore_plan *plan);
 
 bool decide_restore_deletes_data(const struct restore_plan *plan);
 
-/* Returns true if the answer to the question covers an order to rebuild a node
- * that cannot rename its data. */
+/*
+ * Returns true if, by confirming a plan that gives a node this fate, the user
+ * has allowed that node's rebuild even though it cannot rename its data.
+ */
 bool decide_restore_may_order(enum restore_fate fate);
 
 #endif

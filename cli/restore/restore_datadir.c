@@ -20,8 +20,11 @@
 #include "lib/text.h"
 #include "lib/tree.h"
 
-/* openGauss and the agent take a directory with this file for half built.  Here
- * it has MARK_TEXT, and then the path of the kept copy, if any. */
+/*
+ * openGauss and the agent treat a directory with this file as half built. A
+ * restore writes MARK_TEXT into it, followed by the path of the copy of the
+ * former data, if it makes one.
+ */
 #define MARK      "build_completed.start"
 #define MARK_TEXT "gaussha-restore\n"
 #define PARTIAL   ".gaussha-copying"
@@ -40,13 +43,17 @@ enum entry_kind {
 	ENTRY_FILE,
 	ENTRY_DIRECTORY,
 	ENTRY_PLACE, /* a link or a mount point for a part of the database */
-	ENTRY_STAYS, /* logs, other links and mount points, and our own */
+	/*
+	 * Never deleted: logs, other links and mount points, and the file and
+	 * the subdirectory that this restore has created.
+	 */
+	ENTRY_STAYS,
 };
 
 struct entry {
 	const char *name;
 	char path[ENTRY_MAX];    /* in the data directory */
-	char content[ENTRY_MAX]; /* that path with "/." */
+	char content[ENTRY_MAX]; /* the same path, followed by "/." */
 	enum entry_kind kind;
 };
 
@@ -98,8 +105,11 @@ is_no_dot(const struct dirent *entry)
 typedef bool entry_visitor(const struct instance *present,
     const struct entry *entry, const char *other, struct why *why);
 
-/* Visits the entries of the data directory that have the names of those in
- * listed.  The visitor has the caller's rights. */
+/*
+ * For each name in the directory "listed", calls visit() with the data
+ * directory's entry of that name. visit() runs with the caller's rights, not
+ * with those of the database's owner.
+ */
 static bool
 each_entry(const struct instance *present, const char *listed,
     entry_visitor *visit, const char *other, struct why *why)
@@ -162,7 +172,10 @@ flush_disk(const struct instance *present, const char *path, struct why *why)
 	return run_as_owner(present, argv, why);
 }
 
-/* remove is tree_remove() or tree_empty(). */
+/*
+ * Deletes as the database's owner. The argument "remove" is tree_remove() or
+ * tree_empty().
+ */
 static bool
 delete_path(const struct instance *present, int (*remove)(const char *path),
     const char *path, struct why *why)
@@ -218,7 +231,11 @@ make_partial(const struct instance *present, struct why *why)
 	       flush_disk(present, partial, why);
 }
 
-/* Renaming the copy to itself finishes the renaming of its tablespaces. */
+/*
+ * Gives the temporary copy of the data directory its final path. If an
+ * interrupted command has done so already, the copy is renamed to itself, which
+ * finishes the renaming of its tablespaces.
+ */
 static bool
 finish_copy(const struct instance *present, const char *path, struct why *why)
 {
@@ -229,10 +246,13 @@ finish_copy(const struct instance *present, const char *path, struct why *why)
 	if (owner_file_exists(present, path))
 		TEXT_COPY(copy.datadir, path);
 	else if (!owner_file_exists(present, copy.datadir))
-		return true; /* the administrator has deleted it */
+		return true; /* the administrator has deleted the copy */
 	if (!kept_directory_move(&copy, path, why))
 		return false;
-	/* The next start of the database repeats this. */
+	/*
+	 * A failure is ignored, because the next start of the database isolates
+	 * the kept copies again.
+	 */
 	(void)kept_copy_isolate_all(present, &problem);
 	return true;
 }
@@ -246,7 +266,10 @@ restore_datadir_copy(
 	       finish_copy(present, copy, why);
 }
 
-/* Returns the path of the kept copy, "" for none, or NULL without the mark. */
+/*
+ * Returns the path of the kept copy that the file MARK names, or "" if it names
+ * none. Returns NULL if no restore has written that file.
+ */
 static const char *
 read_mark(const struct instance *present)
 {

@@ -17,36 +17,53 @@
 struct instance;
 struct why;
 
-/* Writes the path of the subdirectory.  Returns false if it is too long. */
+/*
+ * Writes the path of the subdirectory of datadir in which a backup is
+ * recovered. Returns false if the path is too long.
+ */
 bool restore_datadir_inner(const char *datadir, char ret_path[PATH_MAX]);
 
-/* Copies the data, with its WAL, to a kept copy of this path, unless that
- * exists.  The copy takes over the files of tablespaces elsewhere. */
+/*
+ * Copies the data directory, with its WAL, to the path "copy", unless that path
+ * exists. Tablespaces outside the data directory are renamed, and then belong
+ * to the copy.
+ */
 bool restore_datadir_copy(
     const struct instance *present, const char *copy, struct why *why);
 
 /* Returns true from restore_datadir_give_up() until restore_datadir_fill(). */
 bool restore_datadir_is_given_up(const struct instance *present);
 
-/* Deletes the tables and tablespaces, after making a kept copy unless copy is
- * NULL.  The WAL and the small files stay, because the recovery may need them.
+/*
+ * Marks the data directory as half built, and deletes its tables and
+ * tablespaces. It is first copied to the path "copy", unless that is NULL. The
+ * WAL and the top-level files stay, because the recovery may need them.
  */
 bool restore_datadir_give_up(
     const struct instance *present, const char *copy, struct why *why);
 
-/* Deletes those too. */
+/* Deletes the WAL and the files that restore_datadir_give_up() has left. */
 bool restore_datadir_empty(const struct instance *present, struct why *why);
 
-/* Makes a copy of a recovered directory the subdirectory. */
+/*
+ * Copies the directory "recovered" into the data directory, as the subdirectory
+ * that restore_datadir_inner() names.
+ */
 bool restore_datadir_take(const struct instance *present,
     const struct instance *recovered, struct why *why);
 
-/* Deletes that directory, which has its name only while it is complete. */
+/*
+ * Deletes the directory "recovered". It is renamed first, so that an
+ * interruption leaves no half-deleted database under its name.
+ */
 bool restore_datadir_drop(const struct instance *present,
     const struct instance *recovered, struct why *why);
 
-/* Moves the entries of the subdirectory up, if it exists.  A link or a mount
- * point for the WAL or another part stays, and gets that part's files. */
+/*
+ * Moves the restored files from the subdirectory, if it exists, up into the
+ * data directory. A link or a mount point there, such as pg_xlog, stays, and
+ * the restored files are copied into it.
+ */
 bool restore_datadir_fill(const struct instance *present, struct why *why);
 
 #endif

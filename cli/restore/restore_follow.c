@@ -76,7 +76,10 @@ restore_follow_promotion(struct restore *restore, struct why *why)
 
 enum copy { COPY_UNKNOWN, COPY_KEPT, COPY_IMPOSSIBLE };
 
-/* Reads the node's attribute, which may be from an earlier restore. */
+/*
+ * Reads from a node attribute whether the node's agent has kept the former
+ * data. A value from an earlier restore gives COPY_UNKNOWN.
+ */
 static enum copy
 find_copy(const struct restore *restore, const char *node,
     char ret_path[ATTRIBUTE_MAX])
@@ -112,7 +115,11 @@ find_member(const struct restore_plan *plan, const char *name)
 	return &unknown;
 }
 
-/* The agent does not know of a copy that an interrupted command has made. */
+/*
+ * Returns true if the node's rebuild starts only on request: its agent cannot
+ * keep the former data, or an interrupted command has copied that data, which
+ * the agent does not know.
+ */
 static bool
 waits_for_order(const struct restore *restore,
     const struct restore_member *member, const struct status_node *node)
@@ -212,7 +219,10 @@ struct rebuild_order {
 	const char *node;
 };
 
-/* The keeper refuses it unless the restored database runs as the primary. */
+/*
+ * Requests the node's rebuild. The keeper refuses the request unless the
+ * restored database runs as the primary.
+ */
 static struct driver_step
 try_order(void *context, struct why *why)
 {

@@ -18,12 +18,17 @@ struct why;
  * and sets *why after the timeout. */
 bool restore_follow_promotion(struct restore *restore, struct why *why);
 
-/* Sets rebuilds, awaited, percent and due. */
+/*
+ * Observes the standbys' rebuilds, and sets the fields "rebuilds", "awaited",
+ * "percent" and "due" of *progress.
+ */
 void restore_follow_rebuilds(const struct restore *restore,
     const struct restore_plan *plan, struct restore_progress *progress);
 
-/* Requests the rebuild of a node that cannot rename its former data, after it
- * has copied that data if the plan says so. */
+/*
+ * Requests the rebuild of a node that cannot rename its data directory. If the
+ * plan says so, the node first copies its former data.
+ */
 bool restore_follow_order(const struct restore *restore,
     const struct restore_member *member, struct why *why);
 

@@ -15,7 +15,10 @@
 #include "gauss/wal/wal_files.h"
 
 #define POLL_MS 200
-/* The primary's clock may be behind that of the node that asks. */
+/*
+ * How long the primary waits for its clock to pass the target time, because
+ * that clock may be behind the requesting node's.
+ */
 #define SKEW_MS    10000
 #define WAIT_MAX_S 3600
 
@@ -29,7 +32,11 @@ struct last_wal_request {
 };
 
 struct last_wal_reply {
-	bool is_marked; /* 0.7.0 ignores the mark */
+	/*
+	 * The primary has created the requested restore point. GaussHA 0.7.0
+	 * ignores that part of the request.
+	 */
+	bool is_marked;
 };
 
 static const struct json_row request_rows[] = {
@@ -63,8 +70,11 @@ note_position(void *context, const char *const columns[])
 	return columns[0] != NULL && lsn_parse(columns[0], context);
 }
 
-/* A transaction with an id writes a commit record, although it changes nothing.
- * *ret_last is a position in the file that has this record. */
+/*
+ * Writes a commit record and switches to a new WAL file. A transaction with an
+ * id writes that record even if it changes nothing. *ret_last is set to a
+ * position in the closed file.
+ */
 static bool
 close_file(const struct instance *instance, const char *mark,
     struct moment deadline, struct lsn *ret_last, struct why *why)
@@ -74,7 +84,8 @@ close_file(const struct instance *instance, const char *mark,
 	    session_open(instance, deadline, &failure, why);
 	const bool ok =
 	    session != NULL &&
-	    /* openGauss adds a checkpoint to the switch. */
+	    /* No timeout, because openGauss adds a checkpoint to the WAL
+	       switch. */
 	    session_execute(
 		session, deadline, "set statement_timeout = 0", why) &&
 	    session_execute(
@@ -89,8 +100,10 @@ close_file(const struct instance *instance, const char *mark,
 	return ok;
 }
 
-/* The archive may have a file of that name from before a restore, so only the
- * server's own mark counts. */
+/*
+ * Waits for the server's own .done file of this WAL file. The archive itself is
+ * no proof, because it may have a file of that name from before a restore.
+ */
 static bool
 await_archived(const struct instance *instance, struct lsn last,
     struct moment deadline, struct why *why)
@@ -202,7 +215,10 @@ restore_last_wal_copy(const struct restore *restore, struct why *why)
 	    wal_archive_file_begin(restore->source.backup.stop_lsn);
 	char name[WAL_ARCHIVE_NAME_MAX], path[PATH_MAX];
 
-	/* Superseded data has the WAL of an abandoned history. */
+	/*
+	 * Data from before the last restore has the WAL of an abandoned
+	 * history, which must not be replayed.
+	 */
 	if (restore->facts.is_in_place ||
 	    restore->mark.time_s < restore->resource.restored_s)
 		return true;

@@ -11,10 +11,12 @@
 struct restore;
 struct why;
 
-/* Has the primary commit after the restore's time, so that the recovery can
- * tell that it has reached it, and archive the file with that commit and with
- * the order's restore point. Returns false and sets *why if there is no
- * primary, or after the timeout. */
+/*
+ * Makes the primary commit after the target time, so that the recovery can
+ * detect that it has reached the target. The primary then archives the WAL file
+ * with that commit, and with order.point if that is set. Returns false and sets
+ * *why if there is no primary, or after the timeout.
+ */
 bool restore_last_wal_archive(const struct restore *restore, struct why *why);
 
 /* Copies the WAL files that the archive lacks from this node's data directory

@@ -96,7 +96,10 @@ measure_parent(const struct instance *present, struct restore_survey *survey)
 	owner_euid_restore(&saved);
 }
 
-/* Data without PG_VERSION is damaged, but may be all that is left. */
+/*
+ * Describes this node's data directory. It counts as having data even without
+ * PG_VERSION, because such damaged data may be all that is left.
+ */
 static bool
 survey_present(const struct restore *restore, struct restore_survey *survey,
     struct why *why)
@@ -125,7 +128,11 @@ survey_present(const struct restore *restore, struct restore_survey *survey,
 	return true;
 }
 
-/* A directory that is half unpacked does not show its time. */
+/*
+ * Returns true if this node seems to have begun the requested restore. A
+ * half-unpacked directory counts for any time, because its target time is
+ * written last.
+ */
 static bool
 has_begun(const struct restore *restore)
 {
@@ -176,7 +183,10 @@ observe_plainly(const char *database, struct restore *restore, struct why *why)
 	return restore_observe(&order, restore, why);
 }
 
-/* A named directory need not be usable on this node. */
+/*
+ * Reports this node's sizes and free space. It replies even if the directory
+ * that the user has named is unusable on this node.
+ */
 static bool
 serve_survey(const void *arguments, struct json *data, struct why *why)
 {
@@ -256,7 +266,11 @@ restore_nodes_survey(
 	return plan->members[0].has_replied;
 }
 
-/* The agent starts no superseded data, and overwrites it only on request. */
+/*
+ * Copies this node's data from before the last restore. That data does not
+ * change meanwhile: the agent never starts it, and overwrites it only on
+ * request.
+ */
 static bool
 serve_keep(const void *arguments, struct json *data, struct why *why)
 {

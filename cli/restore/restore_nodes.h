@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * restore_nodes.h - asks all nodes what a restore would mean for them, and has
- * a node copy its former data.
+ * restore_nodes.h - queries all nodes for their data and free space before a
+ * restore, and makes a node copy its former data.
  */
 #ifndef CLI_RESTORE_RESTORE_NODES_H
 #define CLI_RESTORE_RESTORE_NODES_H
@@ -13,15 +13,20 @@
 struct restore;
 struct why;
 
-/* Sets the members and their surveys.  Returns false and sets *why if this node
- * does not reply. */
+/*
+ * Fills plan->members with each node's name and its reply about its data and
+ * free space. Returns false and sets *why if the local node does not reply.
+ */
 bool restore_nodes_survey(
     const struct restore *restore, struct restore_plan *plan, struct why *why);
 
 /* Returns the node of this name, or NULL. */
 struct remote_node *restore_nodes_find(const char *name);
 
-/* Has a node copy the data that the last restore has superseded. */
+/*
+ * Makes the node copy its data from before the last restore into a directory
+ * beside its data directory.
+ */
 bool restore_nodes_keep(
     const struct restore *restore, const char *node, struct why *why);
 

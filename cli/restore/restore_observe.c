@@ -190,8 +190,10 @@ find_path(struct restore *restore, char ret_path[PATH_MAX], struct why *why)
 		   "the directory's name must have no quote, backslash, dollar sign or line break");
 }
 
-/* Replaces the path if this restore works inside the data directory, or has
- * done so. */
+/*
+ * Sets "path" to the subdirectory of the data directory, if this restore works
+ * there or an earlier attempt has done so.
+ */
 static void
 find_inner(struct restore *restore, char path[PATH_MAX])
 {
@@ -211,8 +213,12 @@ find_inner(struct restore *restore, char path[PATH_MAX])
 		strcpy(path, inner);
 }
 
-/* The time identifies a restore on every node, also on one that has copied its
- * result. */
+/*
+ * Returns true if the data directory has the result of the cluster's last
+ * restore. The time in gaussha.restored identifies that restore on every node,
+ * also on a rebuilt standby. A named directory must also match the recorded
+ * origin.
+ */
 static bool
 is_marked(const struct restore *restore)
 {

@@ -17,8 +17,10 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
-/* The directories that the command chooses have these after the name of the
- * data directory. */
+/*
+ * If the user names no directory, the command appends one of these suffixes to
+ * the name of the data directory.
+ */
 #define RESTORE_SUFFIX       ".gaussha-restore"
 #define RESTORE_TRIAL_SUFFIX ".gaussha-trial"
 
@@ -27,32 +29,44 @@
 /* What the administrator has typed. A text that is not given is "". */
 struct restore_order {
 	const char *database, *backups;
-	const char *directory; /* of a trial: its parent */
+	/*
+	 * The directory to restore; for a trial, the parent of that directory.
+	 */
+	const char *directory;
 	bool is_trial, has_time;
-	bool is_inside; /* the command has chosen restore_datadir.h */
+	/*
+	 * The command has chosen to restore inside the data directory (see
+	 * restore_datadir.h).
+	 */
+	bool is_inside;
 	struct timespec time;
-	time_t now_s; /* when it was typed */
+	time_t now_s; /* when the command was typed */
 	unsigned timeout_s;
-	/* For a proof: the backup, or NULL for the newest that leads to the
-	 * time. */
+	/*
+	 * The id of the backup that a trial restore must test, or NULL for the
+	 * newest backup from which "time" can be reached.
+	 */
 	const char *backup_id;
 	/* A restore point that is the target in place of the time, or "". */
 	char point[RESTORE_POINT_MAX];
 };
 
-/* An order as it is sent to another node. */
+/* The arguments of a restore, as they are sent to another node. */
 struct restore_request {
 	const char *database, *backups, *directory;
 	bool has_time;
 	int64_t time_s, time_ns, timeout_s;
-	/* The administrator has answered the question, and it has said that
-	 * this node's former data is deleted. */
+	/*
+	 * is_confirmed: the administrator has confirmed the restore.
+	 * may_delete: the confirmed plan says that the receiving node's former
+	 * data is deleted.
+	 */
 	bool is_confirmed, may_delete;
 };
 
 extern const struct json_table restore_request_table;
 
-/* The timeout of a part on another node that copies or recovers data. */
+/* The timeout of a request that makes another node copy or recover data. */
 #define RESTORE_PART_S (7 * 24 * 3600)
 
 struct restore {
@@ -60,20 +74,29 @@ struct restore {
 	struct cib_database resource;
 	char node[NODE_NAME_MAX];
 	char origin[RESTORE_MARK_ORIGIN_MAX];
-	/* The data directory, which may be missing: only paths and owner. */
+	/*
+	 * The data directory, which may be missing. Only the paths and the
+	 * owner are set.
+	 */
 	struct instance present;
-	struct restore_mark mark; /* of the data directory */
+	struct restore_mark mark; /* the data directory's gaussha.restored */
 	struct instance
 	    restored;  /* only paths and owner until it is unpacked */
-	uint64_t term; /* of the last grant */
-	char primary[NODE_NAME_MAX];  /* "" if there is none */
-	struct restore_source source; /* the caller finds it */
+	uint64_t term; /* the cluster's counter of promotions */
+	char primary[NODE_NAME_MAX]; /* "" if there is none */
+	/*
+	 * The backup to unpack. restore_observe() leaves it to
+	 * restore_source_find().
+	 */
+	struct restore_source source;
 	struct why obstacle;
 	struct restore_facts facts; /* points into this struct */
 };
 
-/* Returns false and sets *why if something
- * cannot be determined, or if the directory exists and has no database. */
+/*
+ * Fills *ret_restore. Returns false and sets *why if a fact cannot be
+ * determined, or if the directory to restore exists but has no database.
+ */
 bool restore_observe(const struct restore_order *order,
     struct restore *ret_restore, struct why *why);
 

@@ -57,8 +57,11 @@ set_priority(const struct priority *priority)
 	(void)fclose(file);
 }
 
-/* The programs of the proof inherit this, so the node's database comes first,
- * also when memory runs out. Returns the former priority. */
+/*
+ * Lowers this process's CPU and I/O priority, and makes it the OOM killer's
+ * first choice. The trial's programs inherit that, so the node's database comes
+ * first. Returns the former priority.
+ */
 static struct priority
 lower_priority(void)
 {
@@ -79,7 +82,11 @@ struct proof {
 	struct restore_order order;
 	bool wants_mark;
 	struct restore restore;
-	struct restore unpacked; /* only this can be opened as an instance */
+	/*
+	 * The same restore, observed again after the unpacking, when its
+	 * directory can be opened as a database.
+	 */
+	struct restore unpacked;
 	struct restore_result result;
 	int turn_fd, catalog_fd;
 };
@@ -129,8 +136,11 @@ set_mark(struct restore *restore, struct why *why)
 	return false;
 }
 
-/* openGauss may replay another server's files and then continue with the
- * cluster's, so the mark alone does not rule them out. */
+/*
+ * Returns true if the recovery has reached its target. openGauss may replay
+ * another server's WAL files and then continue with the cluster's, so replaced
+ * files in the archive fail the trial even if the restore point was reached.
+ */
 static bool
 has_reached(struct proof *proof, struct why *why)
 {
@@ -219,7 +229,10 @@ examine(struct proof *proof, struct why *why)
 					    : judge_failure(proof, why);
 }
 
-/* The log of a failure replaces that of the one before. */
+/*
+ * Keeps the server's log of a failed trial beside the trial's directory, in
+ * place of an earlier one. A trial that passes deletes the kept log.
+ */
 static void
 keep_log(const struct instance *directory, bool has_passed, struct why *why)
 {
@@ -288,8 +301,10 @@ restore_proof_run(
 	return prove(&proof, why);
 }
 
-/* A directory that an interrupted proof has left must not keep the next one
- * from deleting it. */
+/*
+ * If an interrupted trial has left its directory, the room is not checked.
+ * Otherwise that directory could block the next trial, which deletes it.
+ */
 bool
 restore_proof_has_room(const struct instance *owner,
     const struct backup_place *place, const struct backup *backup,

@@ -27,19 +27,27 @@ enum proof_outcome {
 	PROOF_NOT_TRIED, /* for example, there is no primary */
 };
 
-/* Proves the backup with this id, which may be an increment. parent is the
- * directory in which it is unpacked, or "" for that of the data directory. Sets
- * *why unless the proof has passed. */
+/*
+ * Tests the backup with this id, which may be incremental, by a trial restore.
+ * "parent" is the directory in which it is unpacked, or "" for the data
+ * directory's parent. Sets *why unless the result is PROOF_PASSED.
+ */
 enum proof_outcome restore_proof_run(
     const char *database, const char *id, const char *parent, struct why *why);
 
-/* Returns false and sets *why if the backup does not fit into that parent. */
+/*
+ * Returns false and sets *why if the backup does not fit into the directory
+ * "parent", or, if that is "", beside the data directory.
+ */
 bool restore_proof_has_room(const struct instance *owner,
     const struct backup_place *place, const struct backup *backup,
     const char *parent, struct why *why);
 
-/* gaussha restore --trial: the same for the backup that leads to the order's
- * time. It needs the primary's mark only if that time is the present. */
+/*
+ * Runs gaussha restore --trial, which tests the backup that leads to
+ * order->time. If is_present is true, that time is now, and the recovery must
+ * reach a restore point that the primary writes.
+ */
 bool restore_proof_trial(
     const struct restore_order *order, bool is_present, struct why *why);
 

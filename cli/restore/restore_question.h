@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * restore_question.h - says what a restore will do, before it asks.
+ * restore_question.h - describes what a restore will do, and prepares the
+ * question by which the user confirms it.
  */
 #ifndef CLI_RESTORE_RESTORE_QUESTION_H
 #define CLI_RESTORE_RESTORE_QUESTION_H
@@ -10,11 +11,17 @@ struct restore;
 struct restore_plan;
 struct restore_progress;
 
-/* Prints a line for each node, the clients' waits, and their basis. */
+/*
+ * Prints what happens to each node, how long clients will wait, and the size
+ * and speed on which that estimate is based.
+ */
 void restore_question_print_plan(
     const struct restore *restore, const struct restore_plan *plan);
 
-/* last_commit is "" if it is not known. */
+/*
+ * Writes the confirmation prompt and its summary. last_commit is the time of
+ * the last replayed commit, or "" if it is not known.
+ */
 void restore_question_fill(const struct restore *restore,
     const struct restore_plan *plan, const struct restore_progress *progress,
     const char *last_commit, struct driver_question *question);

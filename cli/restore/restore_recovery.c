@@ -44,7 +44,10 @@
 #define QUERY_MS   5000
 #define POLL_MS    250
 #define START_S    60
-/* For one WAL file of the archive, or for all that pg_xlog has. */
+/*
+ * A recovery is stopped if it fetches no new WAL file from the archive for this
+ * many hours. Replaying all files in pg_xlog must fit into that time too.
+ */
 #define STALL_H    6
 #define STARTS_MAX 3
 
@@ -95,7 +98,10 @@ write_text(const struct instance *instance, const char *name, ssize_t n,
 	    owner_file_write(instance, name, text, strlen(text)), why);
 }
 
-/* Replaces a file by this node's own: the backup may be from another node. */
+/*
+ * Replaces a configuration file of the backup with this node's stored one,
+ * because the backup may be from another node.
+ */
 static bool
 write_own(const struct instance *instance, const char *resource,
     const char *name, const char *added, struct why *why)
@@ -120,9 +126,10 @@ save_original(
 }
 
 /*
- * The server must share nothing with the cluster's one on this node. Its
- * archive command fails, so that the WAL files that it completes are archived
- * later, by the new primary.
+ * Writes the settings that keep the recovering server from sharing anything
+ * with the cluster's server on this node. Its archive command always fails, so
+ * that the new primary later archives the WAL files that the recovery
+ * completes.
  */
 static void
 format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
@@ -157,8 +164,11 @@ format_isolation(const struct instance *instance, char ret_text[ADDED_MAX])
 		    "replconninfo%u = ''\n", i);
 }
 
-/* This node's settings, without those that a kept copy must not have either. A
- * restore needs its archive_mode, so that the WAL is marked for archiving. */
+/*
+ * Writes postgresql.conf for the recovery: this node's settings, with those
+ * disabled that would connect the server to the cluster. Except in a trial,
+ * archive_mode stays on, so that completed WAL is marked for archiving.
+ */
 static bool
 write_isolated(const struct restore *restore, struct why *why)
 {
@@ -243,8 +253,11 @@ prepare_conf(const struct restore *restore, struct why *why)
 	    "", why);
 }
 
-/* A recovery.done is from an earlier recovery, unless it has come with the log
- * and replaced both recovery.conf and backup_label. */
+/*
+ * Removes an earlier recovery's recovery.done and log, and completes
+ * recovery.conf. The files stay if this recovery is being resumed: then the log
+ * exists, and both recovery.conf and backup_label are gone.
+ */
 static bool
 prepare_recovery(const struct restore *restore, struct why *why)
 {
@@ -271,7 +284,10 @@ stop_server(const struct instance *instance, struct why *why)
 	return ok;
 }
 
-/* gs_ctl fails if the recovery takes long, so await_end() finds the result. */
+/*
+ * Starts the recovering server. gs_ctl fails if the recovery takes long, so its
+ * failure is ignored once the log exists; await_end() finds the result.
+ */
 static bool
 start_recovery(const struct restore *restore, struct why *why)
 {
@@ -312,7 +328,10 @@ has_recovered(const struct instance *instance)
 	return has_ended;
 }
 
-/* Returns true if the server has taken another WAL file. */
+/*
+ * Updates the progress display. Returns true if the server has fetched another
+ * WAL file from the archive.
+ */
 static bool
 show_position(const struct instance *instance, struct recovery_log *log)
 {
@@ -328,7 +347,10 @@ show_position(const struct instance *instance, struct recovery_log *log)
 	return true;
 }
 
-/* Leaves the server running only if it has recovered. */
+/*
+ * Waits for the end of the recovery. The server is left running only if it has
+ * recovered.
+ */
 static bool
 await_end(const struct restore *restore, struct why *why)
 {
@@ -381,8 +403,11 @@ restore_recovery_open(const struct restore *restore, struct why *why)
 	       recover(restore, RECOVERY_START, why);
 }
 
-/* A server whose shutdown has hung was ended by force. It had left recovery by
- * then, so another start only replays its own WAL. */
+/*
+ * Recovers and stops the server, and repeats that if the shutdown hung and the
+ * server was killed. The server had left recovery by then, so another start
+ * only replays its own WAL.
+ */
 static bool
 recover_and_stop(
     const struct restore *restore, enum recovery_step step, struct why *why)

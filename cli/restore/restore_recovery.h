@@ -17,12 +17,16 @@ struct instance;
 struct restore;
 struct why;
 
-/* Returns false and sets *why if no server could be reached in this directory.
+/*
+ * Returns false and sets *why if the directory's path cannot hold the
+ * recovering server's socket, because it is too long or has a comma.
  */
 bool restore_recovery_suits_path(const char *directory, struct why *why);
 
-/* For a trial: recovers a backup that was just unpacked. If that succeeds, its
- * server runs. */
+/*
+ * For a trial restore: recovers a backup that was just unpacked, and on success
+ * leaves its server running.
+ */
 bool restore_recovery_open(const struct restore *restore, struct why *why);
 
 /* Examines the directory; changes nothing. Sets *why for RECOVERY_REFUSED. */

@@ -140,7 +140,7 @@ restore_target_add(const struct restore_target *target, time_t restore_s,
 #define DONE       "recovery.done"
 #define CONTROL_MS 30000
 
-/* Returns the rest of the line after the words, or NULL. */
+/* Returns the rest of the line after "marker", or NULL if the line lacks it. */
 static const char *
 text_after(const char *line, const char *marker)
 {
@@ -156,7 +156,10 @@ parse_error(const char *line, struct recovery_log *log)
 
 	if (error == NULL)
 		error = strstr(line, "PANIC: ");
-	/* Each early connection is refused with such a message. */
+	/*
+	 * Ignore the FATAL message with which the server refuses each
+	 * connection during its start.
+	 */
 	if (error != NULL && strstr(error, "the database system is") == NULL)
 		snprintf(log->error, sizeof(log->error), "%.*s",
 		    (int)strcspn(error, "\n"), error);
@@ -229,7 +232,7 @@ restore_result_follow_log(
 		return;
 	}
 	(void)fseeko(file, log->size, SEEK_SET);
-	/* A last line without its end is parsed again next time. */
+	/* A last line without a newline is parsed again by the next call. */
 	while (fgets(line, sizeof(line), file) != NULL) {
 		restore_result_parse_line(line, log);
 		if (!feof(file))
@@ -277,8 +280,11 @@ restore_result_next_restore(const struct restore *restore,
 	return last > time && (noted == 0 || last < noted) ? last : noted;
 }
 
-/* recovery.done was written when the recovery began. The primary may have
- * archived more since. */
+/*
+ * Checks whether the archive has WAL beyond the end of the recovery. Files
+ * newer than recovery.done do not count: it was written when the recovery
+ * began, and the primary may have archived more since.
+ */
 static bool
 observe_archive(const struct restore *restore, struct restore_result *result,
     struct why *why)
@@ -328,7 +334,10 @@ restore_result_observe(const struct restore *restore,
 
 	memset(ret_result, 0, sizeof(*ret_result));
 	restore_result_read_log(instance, &ret_result->log);
-	/* Without the log, the file is from an earlier recovery. */
+	/*
+	 * Without the log of gaussha restore, recovery.done is from an earlier
+	 * recovery.
+	 */
 	if (n == -ENOENT || !owner_file_exists(instance, RESTORE_RESULT_LOG))
 		return true;
 	if (n < 0)

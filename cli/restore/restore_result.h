@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * restore_result.h - finds out how far a recovery has come, from the files that
- * it leaves and from the archive. So a repeated command finds the same result.
+ * the recovery leaves and from the archive. A repeated command therefore finds
+ * the same result.
  */
 #ifndef CLI_RESTORE_RESTORE_RESULT_H
 #define CLI_RESTORE_RESTORE_RESULT_H
@@ -36,9 +37,10 @@ struct restore_target {
 void restore_target_parse(char *text, struct restore_target *ret_target);
 
 /*
- * Appends settings to the text, which has this size. If restore_s is not 0, the
- * recovery gets the archive as it was before the restore at that time. Returns
- * false if the lines do not fit.
+ * Appends the settings of gaussha restore to "text", a recovery.conf in a
+ * buffer of "size" bytes. If restore_s is not 0, the recovery reads the archive
+ * as it was before the restore at that time. Returns false if the lines do not
+ * fit.
  */
 bool restore_target_add(const struct restore_target *target, time_t restore_s,
     char *text, size_t size);
@@ -49,20 +51,30 @@ time_t restore_target_parse_time(const char *text);
 
 #define RESTORE_RESULT_LOG "gaussha-recovery.log"
 
-/* What the server has logged. */
+/* What the recovering server has logged. */
 struct recovery_log {
 	bool has_stopped; /* at the recovery target */
-	/* The target, and the commit at which the recovery stopped; 0 if they
-	 * are not known as times. */
+	/*
+	 * The target time, and the time of the commit at which the recovery
+	 * stopped; 0 if the log has no such time.
+	 */
 	time_t target_s, stop_s;
-	char last_commit[48]; /* the time of the last replayed one, or "" */
-	char error[256];      /* the last fatal one, or "" */
-	/* The first and the last file that it has taken from the archive. */
+	/* The time of the last replayed commit, or "". */
+	char last_commit[48];
+	char error[256]; /* the last FATAL or PANIC message, or "" */
+	/*
+	 * The first and the last WAL file that the server has fetched from the
+	 * archive.
+	 */
 	char first_wal[WAL_ARCHIVE_NAME_MAX], last_wal[WAL_ARCHIVE_NAME_MAX];
-	char damage[256]; /* the first that ANALYZE VERIFY has found, or "" */
-	/* It has begun to read its WAL; another process has told it to stop. */
+	/* The first damage that ANALYZE VERIFY has reported, or "". */
+	char damage[256];
+	/*
+	 * has_begun: the server has begun its recovery. was_stopped: it has
+	 * received a shutdown request.
+	 */
 	bool has_begun, was_stopped;
-	off_t size; /* of the lines that were parsed */
+	off_t size; /* how many bytes of the log have been parsed */
 };
 
 struct restore_result {
@@ -73,16 +85,21 @@ struct restore_result {
 
 void restore_result_parse_line(const char *line, struct recovery_log *log);
 
-/* A missing log is empty. */
+/* Parses the whole log of the recovery. A missing log counts as empty. */
 void restore_result_read_log(
     const struct instance *instance, struct recovery_log *ret_log);
 
-/* Adds the lines that were written since the last call. */
+/*
+ * Updates *log with the lines that the server has logged since the last call.
+ */
 void restore_result_follow_log(
     const struct instance *instance, struct recovery_log *log);
 
-/* Returns the time of the first restore after this time, or 0. The archive that
- * the target names has these times, and the cluster knows the last one. */
+/*
+ * Returns the time of the first restore that was made after "time", or 0. The
+ * times of restores are recorded in the archive that restore_command names, and
+ * the last one also in the resource parameter "restored".
+ */
 time_t restore_result_next_restore(const struct restore *restore,
     const struct restore_target *target, time_t time);
 

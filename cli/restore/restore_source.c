@@ -35,8 +35,11 @@ find_own_archive(const struct restore *restore, char ret_path[PATH_MAX])
 	    settings[0].value, settings[1].value, ret_path);
 }
 
-/* Finds the instance in place->catalog: that of the resource's name, or the
- * only one.  Returns false if that is no catalog, or has several others. */
+/*
+ * Finds the gs_probackup instance in place->catalog: the only one, or else the
+ * one named like the resource. Returns false if the directory is no catalog, or
+ * has no such instance.
+ */
 static bool
 find_instance(const struct restore *restore, struct backup_place *place)
 {
@@ -67,7 +70,10 @@ set_archive(struct backup_place *place, const char *archive, struct why *why)
 	       why_fail(why, "the path %.300s is too long", archive);
 }
 
-/* The layout of gaussha backup setup, in the directory's parent. */
+/*
+ * Assumes that the directory's parent has the layout that gaussha backup setup
+ * creates, and sets the paths accordingly.
+ */
 static void
 place_beside(const char *directory, struct backup_place *ret_place)
 {
@@ -77,7 +83,10 @@ place_beside(const char *directory, struct backup_place *ret_place)
 	backup_place_of(dirname(copy), "", ret_place);
 }
 
-/* The directory is that of gaussha backup setup, or a catalog. */
+/*
+ * Finds the catalog and the archive for --backups, which names either the
+ * directory of gaussha backup setup or a catalog of gs_probackup.
+ */
 static bool
 find_named_place(const struct restore *restore, const char *directory,
     struct backup_place *place, struct why *why)
@@ -100,7 +109,10 @@ find_named_place(const struct restore *restore, const char *directory,
 	    find_own_archive(restore, archive) ? archive : beside.archive, why);
 }
 
-/* Without gaussha backup, the catalog is often beside the archive. */
+/*
+ * Finds the catalog and the archive. If gaussha backup is not set up, the
+ * catalog is looked for beside this node's WAL archive.
+ */
 static bool
 find_place(
     const struct restore *restore, struct backup_place *place, struct why *why)
@@ -127,7 +139,10 @@ find_place(
 	    restore->resource.name);
 }
 
-/* Names the listed spans before and after the time. */
+/*
+ * Writes the restorable time ranges that are nearest before and after the
+ * requested time.
+ */
 static void
 name_spans(const struct restore *restore, const char *directory,
     struct choice_facts facts, char *ret_text, size_t size)
@@ -261,7 +276,11 @@ choose(const struct restore *restore, const struct backup_catalog *catalog,
 	return ok;
 }
 
-/* The mark of a proof is in the present history only. */
+/*
+ * Selects the backup order.backup_id for a trial restore. A backup from before
+ * the last restore is refused, because it cannot reach the restore point that
+ * the primary writes for the trial.
+ */
 static bool
 take_named(const struct restore *restore, const struct backup_catalog *catalog,
     struct restore_source *source, struct why *why)

@@ -16,15 +16,24 @@ struct why;
 struct restore_source {
 	struct backup_place place;
 	struct backup backup;
-	/* No restore has come after the time, so the cluster's WAL leads to it.
+	/*
+	 * No restore was made after the target time, so the cluster's present
+	 * WAL leads to that time.
 	 */
 	bool is_present_history;
-	int64_t replay_mb; /* of archived WAL, from the backup to the time */
-	int64_t mb_per_s;  /* of the last full backup; 0: unknown */
+	/*
+	 * The size of the archived WAL between the backup and the target time.
+	 */
+	int64_t replay_mb;
+	/* The speed of the last full backup; 0: unknown. */
+	int64_t mb_per_s;
 };
 
-/* For the time of the restore's order. Returns false and sets *why, with the
- * times that can be restored, if no backup leads to it. */
+/*
+ * Finds the backup from which restore->order.time can be reached. If there is
+ * none, returns false and sets *why, which names the times that can be
+ * restored.
+ */
 bool restore_source_find(const struct restore *restore,
     struct restore_source *ret_source, struct why *why);
 

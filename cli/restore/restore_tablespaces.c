@@ -16,10 +16,13 @@
 #include "lib/text.h"
 #include "lib/tree.h"
 
-/* gs_probackup has no longer paths. */
+/* gs_probackup cannot handle paths longer than this. */
 #define TARGET_MAX 1024
 #define OPTION_MAX (2 * TARGET_MAX + 32)
-/* Receives the external directories that are no tablespaces. */
+/*
+ * The subdirectory into which a backup's external directories are unpacked if
+ * they are not tablespaces. It is deleted afterwards.
+ */
 #define UNUSED "gaussha-external"
 
 static bool
@@ -69,7 +72,10 @@ restore_tablespaces_read(const struct restore *restore,
 	return ok;
 }
 
-/* Returns false unless this node's settings are stored. */
+/*
+ * Reads this node's openGauss node name from its stored postgresql.conf.
+ * Returns false if that file cannot be read.
+ */
 static bool
 own_node_name(const struct restore *restore, char ret_name[TABLESPACE_NAME_MAX],
     struct why *why)
@@ -104,7 +110,7 @@ is_elsewhere(
 	return tablespace->inner[0] == '\0' && !restore->order.is_trial;
 }
 
-/* Writes the directory that gs_probackup takes for the location. */
+/* Writes the path into which gs_probackup unpacks this tablespace. */
 static void
 find_target(const struct restore *restore,
     const struct backup_tablespace *tablespace, char ret_path[2 * PATH_MAX])
@@ -201,8 +207,11 @@ remove_path(const char *path, struct why *why)
 		   why, "%.300s cannot be deleted: %s", path, strerror(-error));
 }
 
-/* The administrator may have deleted or moved the directory of an earlier
- * attempt. Its files are deleted only if this command has chosen its name. */
+/*
+ * Clears away the tablespace files of an earlier attempt, whose directory the
+ * administrator may have deleted or moved. The files are deleted if this
+ * command has chosen that directory's name, and otherwise set aside.
+ */
 static bool
 clear_location(const struct restore *restore,
     const struct backup_tablespace *tablespace, const char *name,
@@ -263,7 +272,11 @@ link_to_location(const struct restore *restore,
 	return ok;
 }
 
-/* The link changes first, so that discarding the directory finds the files. */
+/*
+ * Moves an unpacked tablespace to its location. The link in pg_tblspc is
+ * changed first, so that restore_unpack_discard() finds the files after an
+ * interruption.
+ */
 static bool
 place_one(const struct restore *restore,
     const struct backup_tablespace *tablespace, const char *backup_name,
@@ -283,7 +296,10 @@ place_one(const struct restore *restore,
 	       remove_path(unpacked.location, why);
 }
 
-/* With tablespace_map, the server would link the original locations again. */
+/*
+ * tablespace_map is deleted, because the server would use it to link the
+ * original locations again.
+ */
 bool
 restore_tablespaces_place(const struct restore *restore,
     const struct restore_layout *layout, struct why *why)
@@ -336,7 +352,10 @@ restore_tablespaces_make_way(const struct restore *restore, struct why *why)
 		   &restore->restored, private_name, name, why);
 }
 
-/* The links of the inner tablespaces have the directory's former name. */
+/*
+ * The links to tablespaces inside the data directory are renewed first, because
+ * they still have the restored directory's former path.
+ */
 bool
 restore_tablespaces_install(const struct restore *restore, struct why *why)
 {

@@ -29,31 +29,48 @@ struct restore_layout {
 	struct backup_tablespace tablespaces[RESTORE_TABLESPACES_MAX];
 };
 
-/* Reads the restore's source. Returns false and sets *why if that backup lacks
- * a tablespace, or has a file that would be written outside of the target. */
+/*
+ * Reads the contents and the tablespaces of the chosen backup. Returns false
+ * and sets *why if that backup lacks a tablespace, or has a file that would be
+ * written outside of the target.
+ */
 bool restore_tablespaces_read(const struct restore *restore,
     struct restore_layout *ret_layout, struct why *why);
 
-/* Writes at most RESTORE_OPTIONS_MAX options for gs_probackup restore, which
- * are valid until the next call, and clears their targets. */
+/*
+ * Writes at most RESTORE_OPTIONS_MAX options for gs_probackup restore into
+ * ret_argv, and clears the places into which they unpack tablespaces. The
+ * options are valid until the next call.
+ */
 bool restore_tablespaces_prepare(const struct restore *restore,
     const struct restore_layout *layout, const char **ret_argv,
     struct why *why);
 
-/* Call this after gs_probackup. */
+/*
+ * Moves the tablespaces that gs_probackup has just unpacked to their locations,
+ * and links them.
+ */
 bool restore_tablespaces_place(const struct restore *restore,
     const struct restore_layout *layout, struct why *why);
 
-/* Gives the tablespaces inside the restored directory the node name under which
- * it is recovered. No server may run there. */
+/*
+ * Renames the tablespaces inside the restored directory for the openGauss node
+ * name that the recovering server uses. No server may run there.
+ */
 bool restore_tablespaces_adopt(const struct restore *restore, struct why *why);
 
-/* Before the restored directory is renamed to the data directory, which is
- * missing then: keeps any files that still have the node's name. */
+/*
+ * Sets aside any tablespace files that still have this node's openGauss node
+ * name. Call it after the former data is out of the way, and before the
+ * restored data replaces it.
+ */
 bool restore_tablespaces_make_way(
     const struct restore *restore, struct why *why);
 
-/* After that rename: gives the tablespaces the node's name. Can be repeated. */
+/*
+ * Renames the restored tablespaces for this node's openGauss node name, once
+ * the restored data is in the data directory. Can be repeated.
+ */
 bool restore_tablespaces_install(
     const struct restore *restore, struct why *why);
 

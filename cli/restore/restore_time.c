@@ -19,7 +19,10 @@
 #define ZONES     "/usr/share/zoneinfo/"
 #define DIGITS    "0123456789"
 
-/* Copies the text in lower case, with the signs of a Chinese date replaced. */
+/*
+ * Copies the text in lower case, and replaces the separators of a Chinese date
+ * and time with ASCII ones.
+ */
 static bool
 normalize(const char *text, char ret_text[TYPED_MAX])
 {
@@ -130,7 +133,10 @@ parse_date(const char **at, struct typed *typed)
 	return true;
 }
 
-/* openGauss keeps microseconds. */
+/*
+ * Parses the time of day. A fraction is cut to microseconds, which is the
+ * precision of openGauss.
+ */
 static bool
 parse_clock(const char **at, struct typed *typed)
 {
@@ -177,7 +183,10 @@ parse_zone(const char *at, struct typed *typed)
 	return at[0] == '\0' && hours <= 14 && minutes < 60;
 }
 
-/* Today is the present day in the typed zone. */
+/*
+ * Sets the date for a time that was typed without one. "Today" is the present
+ * day in the typed time zone.
+ */
 static void
 fill_date(struct typed *typed, time_t now)
 {
@@ -193,7 +202,10 @@ fill_date(struct typed *typed, time_t now)
 	typed->tm.tm_mday = day.tm_mday;
 }
 
-/* timegm() turns February 30 into a day in March. */
+/*
+ * Returns false for a date or time that does not exist. timegm() alone would
+ * turn February 30 into a day in March.
+ */
 static bool
 is_on_calendar(const struct tm *typed, time_t *ret_as_utc)
 {
@@ -205,8 +217,11 @@ is_on_calendar(const struct tm *typed, time_t *ret_as_utc)
 	       tm.tm_min == typed->tm_min;
 }
 
-/* Returns how many moments have this local time: none or two when the clocks
- * are changed. A zone's name must be the local one at that moment. */
+/*
+ * Returns how many moments have this local time: usually one, but none or two
+ * when the clocks are changed. If "zone" is not "", it must be the name of the
+ * local time zone at that moment.
+ */
 static unsigned
 find_local(time_t as_utc, const char *zone, time_t ret_times[2])
 {
@@ -269,7 +284,10 @@ refuse(const char *text, struct why *why)
 	    text);
 }
 
-/* zone_at: where the name of the zone in TZ begins, or the end of the text. */
+/*
+ * Parses the first zone_at bytes of the text. The rest, if any, is the name of
+ * a time zone, which the caller has put into TZ.
+ */
 static bool
 parse_in_zone(const char *text, size_t zone_at, struct timespec now,
     struct timespec *ret_time, struct why *why)

@@ -33,7 +33,7 @@ const char *restore_time_text(
 const char *restore_time_utc(
     struct timespec time, char ret_text[RESTORE_TIME_TEXT_MAX]);
 
-/* The same for whole seconds. */
+/* Like restore_time_text(), for a time in whole seconds. */
 const char *restore_time_seconds(
     time_t time, char ret_text[RESTORE_TIME_TEXT_MAX]);
 

@@ -276,7 +276,10 @@ run_probackup(const struct restore *restore, const char *argv[],
 	*ret_is_damaged = decide_proof_blames_backup(report.error);
 	why_prefix(why, "gs_probackup cannot unpack the backup %s",
 	    restore->source.backup.id);
-	/* gs_probackup has noted that in the catalog. */
+	/*
+	 * gs_probackup has marked the backup as corrupt in the catalog, so the
+	 * next attempt skips it.
+	 */
 	if (strstr(why->text, " is corrupt") != NULL &&
 	    !restore->order.is_trial)
 		(void)TEXT_APPEND(
@@ -310,7 +313,10 @@ restore_unpack_note_time(const struct restore *restore, struct why *why)
 	return write_time(&restore->present, restore->order.time, why);
 }
 
-/* The backup has the log of a recovery if one was left in its data. */
+/*
+ * Writes recovery.conf and then gaussha.target. First removes any log of an
+ * earlier recovery that was backed up with the data.
+ */
 static bool
 write_target(const struct restore *restore, struct why *why)
 {
@@ -327,8 +333,10 @@ write_target(const struct restore *restore, struct why *why)
 	       write_time(&restore->restored, restore->order.time, why);
 }
 
-/* A trial must prove the backups' storage alone. A restore point is archived
- * already. */
+/*
+ * A trial never uses this node's WAL, because it must test the backups' storage
+ * alone. If the target is a restore point, its WAL is archived already.
+ */
 bool
 restore_unpack_complete_archive(const struct restore *restore)
 {
@@ -361,7 +369,10 @@ unpack(const struct restore *restore, const struct restore_layout *layout,
 
 	if (!restore_tablespaces_prepare(restore, layout, argv + NFIXED, why))
 		return false;
-	/* In that case the database has been stopped already. */
+	/*
+	 * For a restore inside the data directory the database is stopped by
+	 * now, so it cannot archive any more WAL.
+	 */
 	uses_own_wal = restore->facts.is_inside
 			   ? source->is_present_history
 			   : restore_unpack_complete_archive(restore);
@@ -388,7 +399,10 @@ restore_unpack_measure(const struct restore *restore, int64_t *ret_mb,
 		      (int64_t)backup_contents_external_bytes(
 			  &source_layout.contents)) /
 		  MB;
-	/* The new primary keeps its WAL until the standbys are rebuilt. */
+	/*
+	 * Leave room for WAL too, because the new primary keeps its WAL until
+	 * the standbys are rebuilt.
+	 */
 	*ret_fits = has_room(
 	    restore, &source_layout, decide_room_beside_mb(0) * MB, NULL);
 	return true;
@@ -410,7 +424,10 @@ restore_unpack_locked(const struct restore *restore, struct why *why)
 	return is_damaged ? UNPACK_BAD_BACKUP : UNPACK_FAILED;
 }
 
-/* Storage that is read-only has no lock, and needs none. */
+/*
+ * Only a lock that is held by a deletion is an error. Read-only storage cannot
+ * be locked, and needs no lock.
+ */
 bool
 restore_unpack_lock(const struct restore *restore, int *ret_fd, struct why *why)
 {

@@ -23,38 +23,58 @@ struct why;
 bool restore_unpack_is_for(
     const struct instance *directory, struct timespec time);
 
-/* Returns true if it was unpacked for any time. */
+/*
+ * Returns true if a backup was completely unpacked into the directory, for any
+ * target time.
+ */
 bool restore_unpack_is_whole(const struct instance *directory);
 
 /* Returns true if the data directory was restored to this time. */
 bool restore_unpack_was_for(
     const struct instance *present, struct timespec time);
 
-/* Renames gaussha.target, if the data directory has it. */
+/*
+ * Renames gaussha.target to gaussha.restored-to, if the data directory has it.
+ */
 bool restore_unpack_retire(const struct instance *present, struct why *why);
 
-/* Gives the data directory the restore's time, or takes any time from it. */
+/*
+ * restore_unpack_note_time() writes the target time to gaussha.target in the
+ * data directory. restore_unpack_forget() deletes that file and
+ * gaussha.restored-to.
+ */
 bool restore_unpack_note_time(const struct restore *restore, struct why *why);
 bool restore_unpack_forget(const struct instance *present, struct why *why);
 
-/* Finds the size of the restore's source with its tablespaces, and whether it
- * fits into the restore's directory.  Returns false and sets *why if the backup
- * cannot be used. */
+/*
+ * Finds the size of the chosen backup with its tablespaces, and whether it fits
+ * into the directory to restore. Returns false and sets *why if the backup
+ * cannot be used.
+ */
 bool restore_unpack_measure(const struct restore *restore, int64_t *ret_mb,
     bool *ret_fits, struct why *why);
 
-/* Has the last WAL archived. Returns true if this node's must stand in for it.
+/*
+ * Makes the primary archive its last WAL. Returns true if that has failed, and
+ * the recovery must use this node's own WAL files instead.
  */
 bool restore_unpack_complete_archive(const struct restore *restore);
 
-/* Unpacks the restore's source into its directory, which is missing or empty,
- * and writes recovery.conf. */
+/*
+ * Unpacks the chosen backup into the directory to restore, which is missing or
+ * empty, and writes recovery.conf.
+ */
 bool restore_unpack(const struct restore *restore, struct why *why);
 
-/* These are its two steps, for a caller that releases the lock. */
+/*
+ * restore_unpack_lock() and restore_unpack_locked() are the two steps of
+ * restore_unpack(), for a caller that releases the lock itself.
+ */
 
-/* Keeps the backups from being deleted until *ret_fd is closed. It is negative
- * if there is no lock. */
+/*
+ * Keeps the backups from being deleted until *ret_fd is closed. *ret_fd is
+ * negative if no lock was taken.
+ */
 bool restore_unpack_lock(
     const struct restore *restore, int *ret_fd, struct why *why);
 
@@ -62,7 +82,7 @@ enum unpack_result {
 	UNPACK_DONE,
 	UNPACK_BAD_BACKUP,
 	UNPACK_NO_ROOM,
-	UNPACK_FAILED, /* for a reason that may lie with this node */
+	UNPACK_FAILED, /* the cause may be this node, not the backup */
 };
 
 enum unpack_result restore_unpack_locked(
@@ -78,8 +98,10 @@ bool restore_unpack_fits(const struct instance *owner, const char *directory,
  */
 bool restore_unpack_discard(const struct restore *restore, struct why *why);
 
-/* Returns false and sets *why if the disk of the directory or of a tablespace
- * is nearly full. The node's database may be on it too. */
+/*
+ * Returns false and sets *why if the disk of the directory or of one of its
+ * tablespaces is nearly full. The node's running database may share that disk.
+ */
 bool restore_unpack_leaves_room(
     const struct instance *directory, struct why *why);
 

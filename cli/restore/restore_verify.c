@@ -20,9 +20,10 @@
 #define NOT_POPULATED "55000"
 
 /*
- * The next relations after an OID. The tables in cstore, like TOAST tables and
- * indexes, are verified with the table that owns them. A recovery empties
- * unlogged and temporary tables.
+ * Selects the next 1000 relations after a given OID. The tables in the schema
+ * cstore, like TOAST tables and indexes, are verified with the table that owns
+ * them. Unlogged and temporary tables are skipped, because a recovery empties
+ * them.
  */
 #define RELATIONS                                                                      \
 	"select c.oid, c.oid::regclass::text, c.relkind from pg_class c "              \
@@ -36,9 +37,9 @@ struct verification {
 	struct instance server;
 	struct verify_counts *counts;
 	struct recovery_log log;
-	struct why failure; /* "" so far */
+	struct why failure; /* "" until a failure occurs */
 
-	/* The present database. */
+	/* The database that is being read. */
 	const char *database;
 	struct session *session;
 	unsigned long last_oid;
@@ -61,8 +62,11 @@ run_on(struct verification *state, const char *before, const char *name,
 	    state->session, table_deadline(), sql, &state->failure);
 }
 
-/* The count reads each row's transaction status. ANALYZE VERIFY checks each
- * page of the files, but reports damage only as a warning. */
+/*
+ * Reads one relation. count(*) checks each row's transaction status. ANALYZE
+ * VERIFY checks each page, but reports damage only as a warning, so the
+ * server's log is read too.
+ */
 static bool
 read_relation(struct verification *state, const char *name, char kind)
 {

@@ -14,8 +14,11 @@ struct verify_counts {
 	unsigned ndatabases, ntables;
 };
 
-/* The directory's server runs, and logs to RESTORE_RESULT_LOG. Returns false
- * and sets *why at the first table that cannot be read. */
+/*
+ * Reads all tables and indexes through the server that runs in "recovered",
+ * which must log to RESTORE_RESULT_LOG. Returns false and sets *why at the
+ * first table that cannot be read.
+ */
 bool restore_verify(const struct instance *recovered,
     struct verify_counts *ret_counts, struct why *why);
 
