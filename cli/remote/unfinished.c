@@ -465,16 +465,18 @@ unfinished_has(const char *command)
 	       marks.text[ON_NODE][group_of(command)][0] != '\0';
 }
 
-bool
-unfinished_was_begun_on(const char *command, const char *node)
+const char *
+unfinished_node_of(const char *command, const char *text)
 {
 	static struct marks marks;
-	struct unfinished mark;
+	static struct unfinished mark;
 
 	read_marks(&marks);
 	return unfinished_parse(
 		   marks.text[IN_CLUSTER][group_of(command)], &mark) &&
-	       strcmp(mark.node, node) == 0;
+		       strstr(mark.line, text) != NULL
+		   ? mark.node
+		   : "";
 }
 
 bool

@@ -90,8 +90,11 @@ void unfinished_check(struct findings *findings);
  */
 bool unfinished_has(const char *command);
 
-/* Returns true if the cluster's record of this command names that node. */
-bool unfinished_was_begun_on(const char *command, const char *node);
+/*
+ * Returns the node on which this unfinished command was last typed, if its
+ * command line contains the text; otherwise "". The next call overwrites it.
+ */
+const char *unfinished_node_of(const char *command, const char *text);
 
 /*
  * Removes the records of all interrupted commands. Returns false and sets *why

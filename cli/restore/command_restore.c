@@ -208,8 +208,17 @@ may_give_up(
 	static struct restore_plan now;
 
 	now = state->plan;
-	if (!restore_nodes_survey(&state->restore, &now, why) ||
-	    !decide_restore_plan(&now, why))
+	now.is_inside = true;
+	if (!restore_nodes_survey(&state->restore, &now, why))
+		return false;
+	/* A standby that streamed until the stop still has the latest commits.
+	 */
+	for (unsigned i = 0; i < now.n && i < state->plan.n; i++)
+		if (strcmp(now.members[i].name, state->plan.members[i].name) ==
+		    0)
+			now.members[i].survey.has_latest |=
+			    state->plan.members[i].survey.has_latest;
+	if (!decide_restore_plan(&now, why))
 		return false;
 	*ret_copies = now.members[0].fate == FATE_COPIED;
 	return now.members[0].fate != FATE_DELETED ||
@@ -331,7 +340,11 @@ act(void *context, const struct driver_step *step, struct why *why)
 	case RESTORE_STOP:
 		return stop_everywhere(restore, why);
 	case RESTORE_MARK:
+		/* A backup or a copy may have the time of an earlier restore.
+		 */
 		return restore_recovery_finish(restore, why) &&
+		       (restore->facts.has_time ||
+			   restore_unpack_forget(&restore->restored, why)) &&
 		       write_mark(restore, why);
 	case RESTORE_KEEP:
 		return (!restore->facts.is_copied_in ||
@@ -375,6 +388,8 @@ observe_recovery(struct restore_state *state, struct why *why)
 {
 	struct restore_progress *progress = &state->progress;
 	const struct restore *restore = &state->restore;
+	const char *wanted = restore->source.place.archive;
+	char archive[PATH_MAX];
 
 	progress->recovery =
 	    restore_recovery_examine(&restore->restored, &progress->refusal);
@@ -382,6 +397,10 @@ observe_recovery(struct restore_state *state, struct why *why)
 		return false;
 	progress->has_failed = progress->recovery == RECOVERY_START &&
 			       state->result.log.error[0] != '\0';
+	progress->has_other_archive =
+	    wanted[0] != '\0' &&
+	    wal_archived_directory(state->result.target.command, archive) &&
+	    strcmp(archive, wanted) != 0;
 	(void)decide_restore_reached(&state->result.facts, &progress->missed);
 	return true;
 }
@@ -443,12 +462,26 @@ observe_directory(struct restore_state *state, struct why *why)
 
 	progress->no_backup.text[0] = progress->missed.text[0] = '\0';
 	progress->recovery = RECOVERY_START;
-	progress->has_failed = false;
+	progress->has_failed = progress->has_other_archive = false;
 	if (facts->has_time && state->last < RESTORE_UNPACK &&
 	    !observe_source(state, &reason))
 		progress->no_backup = reason;
 	return (facts->has_time && !facts->is_unpacked) ||
 	       observe_recovery(state, why);
+}
+
+static bool
+find_host(struct restore_state *state, struct why *why)
+{
+	struct restore_plan *plan = &state->plan;
+
+	if (!state->order.has_time)
+		return decide_restore_named_host(plan,
+		    unfinished_node_of("restore",
+			strrchr(state->restore.facts.directory, '/') + 1),
+		    &plan->host, why);
+	plan->host = decide_restore_host(plan, unfinished_has("restore"));
+	return true;
 }
 
 /*
@@ -463,9 +496,8 @@ survey_nodes(struct restore_state *state, struct why *why)
 
 	if (!restore_nodes_survey(&state->restore, plan, why))
 		return false;
-	if (!state->has_plan && !progress->is_part)
-		plan->host = decide_restore_host(
-		    plan, state->order.has_time, unfinished_has("restore"));
+	if (!state->has_plan && !progress->is_part && !find_host(state, why))
+		return false;
 	state->has_plan = true;
 	progress->is_elsewhere = plan->host != 0;
 	progress->has_replaced_there =

@@ -37,6 +37,10 @@ can_replace(const struct restore_facts *facts, struct why *why)
 		why_set(why,
 		    "the cluster uses %.200s: run pcs resource disable %.64s, and then restore the backup there",
 		    facts->datadir, facts->name);
+	else if (facts->taken_from != NULL)
+		why_set(why,
+		    "the restore of %.200s has not finished: run gaussha restore %.200s first",
+		    facts->taken_from, facts->taken_from);
 	else if (facts->is_own && (facts->is_inside || !facts->is_unpacked))
 		return true;
 	else if (facts->is_own && facts->obstacle[0] != '\0')
@@ -263,6 +267,7 @@ static bool
 is_spoiled(const struct restore_progress *progress)
 {
 	return progress->recovery == RECOVERY_REFUSED || progress->has_failed ||
+	       progress->has_other_archive ||
 	       (progress->recovery == RECOVERY_DONE &&
 		   progress->missed.text[0] != '\0');
 }

@@ -48,8 +48,8 @@ struct restore_facts {
 	bool is_started_here, is_started;
 	bool is_disabled; /* the resource is disabled in Pacemaker */
 	/*
-	 * This node is assumed to have the latest commits: it is the primary or
-	 * streams WAL, or there is no primary, or the resource is disabled.
+	 * This node is assumed to have the latest commits: it streams WAL, or
+	 * it is or was last the primary or a synchronous standby.
 	 */
 	bool has_latest;
 	/*
@@ -64,6 +64,11 @@ struct restore_facts {
 	 * files are copied into it.
 	 */
 	bool is_copied_in;
+	/*
+	 * An interrupted restore has copied this named directory into datadir,
+	 * and may have deleted the original. NULL if there is no such restore.
+	 */
+	const char *taken_from;
 	/*
 	 * The file gaussha.restored in datadir has the time of the cluster's
 	 * last restore. If the user has named a directory, the file also names
@@ -211,7 +216,10 @@ struct restore_progress {
 	enum recovery_step recovery;
 	struct why refusal; /* of RECOVERY_REFUSED */
 	bool has_failed;    /* the last recovery has ended with an error */
-	struct why missed;  /* why the target was not reached */
+	/* An earlier attempt was unpacked for another archive than this one
+	 * uses. */
+	bool has_other_archive;
+	struct why missed; /* why the target was not reached */
 	/*
 	 * The prefix for error messages that tells the user how to continue, or
 	 * how to return to the former data while that is still valid.

@@ -1,39 +1,57 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/restore/decide_restore_plan.h"
 
+#include <string.h>
 #include <sys/param.h>
 
 #include "gauss/decide_room.h"
 #include "lib/why.h"
 
-/*
- * Ranks node i as the node on which the restore continues; the highest rank
- * wins. A named directory may hold different data on each node, so if this node
- * has one, another node's result counts only after an interruption.
- */
+/* Ranks node i as the node on which the restore continues; the highest rank
+ * wins. */
 static unsigned
-rank_as_host(const struct restore_plan *plan, unsigned i, bool has_time,
-    bool is_interrupted)
+rank_as_host(const struct restore_plan *plan, unsigned i, bool is_interrupted)
 {
 	const struct restore_survey *survey = &plan->members[i].survey;
 
-	if (survey->has_replaced && (has_time || is_interrupted ||
-					!plan->members[0].survey.has_directory))
+	if (survey->has_replaced)
 		return survey->is_origin ? 3 : 2;
 	return survey->has_begun && is_interrupted;
 }
 
 unsigned
-decide_restore_host(
-    const struct restore_plan *plan, bool has_time, bool is_interrupted)
+decide_restore_host(const struct restore_plan *plan, bool is_interrupted)
 {
 	unsigned host = 0;
 
 	for (unsigned i = 1; i < plan->n; i++)
-		if (rank_as_host(plan, i, has_time, is_interrupted) >
-		    rank_as_host(plan, host, has_time, is_interrupted))
+		if (rank_as_host(plan, i, is_interrupted) >
+		    rank_as_host(plan, host, is_interrupted))
 			host = i;
 	return host;
+}
+
+bool
+decide_restore_named_host(const struct restore_plan *plan, const char *begun_on,
+    unsigned *ret_host, struct why *ret_why)
+{
+	const bool is_interrupted = begun_on[0] != '\0';
+
+	*ret_host = 0;
+	if (plan->members[0].survey.has_directory)
+		return !is_interrupted ||
+		       strcmp(begun_on, plan->members[0].name) == 0 ||
+		       why_fail(ret_why,
+			   "this restore was begun on %s, and this node has its own directory of that name: repeat the command there, or run gaussha accept command_interrupted first to restore this one",
+			   begun_on);
+	*ret_host = decide_restore_host(plan, is_interrupted);
+	for (unsigned i = 0; *ret_host != 0 && i < plan->n; i++)
+		if (i != *ret_host && rank_as_host(plan, i, is_interrupted) > 0)
+			return why_fail(ret_why,
+			    "%s and %s have each begun to restore a directory of that name: repeat the command on the node that you mean",
+			    plan->members[*ret_host].name,
+			    plan->members[i].name);
+	return true;
 }
 
 /*
@@ -211,7 +229,8 @@ has_other_data(const struct restore_plan *plan)
 {
 	for (unsigned i = 0; i < plan->n; i++)
 		if (i != plan->host && plan->members[i].survey.has_data &&
-		    plan->members[i].survey.has_latest)
+		    plan->members[i].survey.has_latest &&
+		    !plan->members[i].survey.is_superseded)
 			return true;
 	return false;
 }

@@ -21,8 +21,8 @@ struct restore_survey {
 	/* The data directory has a database that is not half built. */
 	bool has_data;
 	/*
-	 * The node is assumed to have the latest commits: it is the primary or
-	 * streams WAL, or no primary runs.
+	 * The node is assumed to have the latest commits: it streams WAL, or
+	 * it is or was last the primary or a synchronous standby.
 	 */
 	bool has_latest;
 	bool can_rename; /* the data directory can be renamed */
@@ -126,7 +126,16 @@ struct restore_plan {
  * node). is_interrupted is true if a gaussha restore is recorded as unfinished.
  */
 unsigned decide_restore_host(
-    const struct restore_plan *plan, bool has_time, bool is_interrupted);
+    const struct restore_plan *plan, bool is_interrupted);
+
+/*
+ * Like decide_restore_host(), for a directory that the user has named without a
+ * time. Each node may have other data under that name. begun_on is the node of
+ * an unfinished restore of this directory, or "". Returns false and sets
+ * *ret_why if it is uncertain which node's directory the user means.
+ */
+bool decide_restore_named_host(const struct restore_plan *plan,
+    const char *begun_on, unsigned *ret_host, struct why *ret_why);
 
 /*
  * Fills in the plan. Returns false and sets *ret_why if the restore could not

@@ -15,6 +15,7 @@
 #include "gauss/files/no_data.h"
 #include "gauss/files/tablespaces.h"
 #include "gauss/instance.h"
+#include "gauss/markers/restore_files.h"
 #include "gauss/owner.h"
 #include "lib/run.h"
 #include "lib/text.h"
@@ -241,11 +242,12 @@ finish_copy(const struct instance *present, const char *path, struct why *why)
 {
 	static struct instance copy;
 	struct why problem;
+	struct stat st;
 
 	copy = *partial_of(present);
-	if (owner_file_exists(present, path))
+	if (owner_file_stat(present, path, &st) != -ENOENT)
 		TEXT_COPY(copy.datadir, path);
-	else if (!owner_file_exists(present, copy.datadir))
+	else if (owner_file_stat(present, copy.datadir, &st) == -ENOENT)
 		return true; /* the administrator has deleted the copy */
 	if (!kept_directory_move(&copy, path, why))
 		return false;
@@ -343,7 +345,8 @@ restore_datadir_give_up(
 	(void)tablespaces_node_name(present, name, NULL);
 	return tablespaces_each(present, delete_tablespace, name, why) &&
 	       each_entry(
-		   present, present->datadir, delete_entry, "pg_xlog", why);
+		   present, present->datadir, delete_entry, "pg_xlog", why) &&
+	       restore_mark_remove(present, why);
 }
 
 bool

@@ -37,7 +37,8 @@ bool restore_datadir_is_given_up(const struct instance *present);
 /*
  * Marks the data directory as half built, and deletes its tables and
  * tablespaces. It is first copied to the path "copy", unless that is NULL. The
- * WAL and the top-level files stay, because the recovery may need them.
+ * WAL and the top-level files stay, because the recovery may need them. Only
+ * gaussha.restored is deleted, because it describes the former data.
  */
 bool restore_datadir_give_up(
     const struct instance *present, const char *copy, struct why *why);

@@ -146,7 +146,9 @@ has_begun(const struct restore *restore)
 		return facts->is_unpacked ||
 		       (facts->exists && !restore_unpack_is_whole(restored));
 	return facts->exists &&
-	       (unfinished_was_begun_on("restore", restore->node) ||
+	       (strcmp(unfinished_node_of(
+			   "restore", strrchr(restored->datadir, '/') + 1),
+		    restore->node) == 0 ||
 		   owner_file_exists(restored, RESTORE_RESULT_LOG) ||
 		   (restore_mark_read(restored, &mark) &&
 		       mark.time_s >= restore->resource.restored_s &&

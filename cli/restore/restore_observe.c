@@ -24,6 +24,27 @@
 
 static struct check_cluster cluster;
 
+/*
+ * Returns true if the keepers' record names the node as the last
+ * primary, or as one of its synchronous standbys.
+ */
+static bool
+is_recorded(const struct status_record *record, const char *node)
+{
+	const struct status_rule *rule = record->rules;
+
+	while (rule != NULL && rule->next != NULL)
+		rule = rule->next;
+	for (const struct status_group *group = rule == NULL ? NULL
+							     : rule->groups;
+	     group != NULL; group = group->next)
+		for (const struct status_member *member = group->of;
+		     member != NULL; member = member->next)
+			if (strcmp(member->name, node) == 0)
+				return true;
+	return strcmp(record->primary.name, node) == 0;
+}
+
 static void
 read_status(const struct status_database *database, struct restore *restore)
 {
@@ -40,9 +61,9 @@ read_status(const struct status_database *database, struct restore *restore)
 	facts->is_mixed = status_lookup_is_mixed(database);
 	facts->has_scheduled_backups = database->backup.scheduled;
 	facts->is_cascade = self != NULL && self->cascaded;
-	facts->has_latest = restore->primary[0] == '\0' ||
-			    strcmp(restore->primary, restore->node) == 0 ||
-			    (self != NULL && self->receiving);
+	facts->has_latest = strcmp(restore->primary, restore->node) == 0 ||
+			    (self != NULL && self->receiving) ||
+			    is_recorded(record, restore->node);
 	facts->is_started_here =
 	    self != NULL && self->has_database && self->running;
 	for (const struct status_node *node = database->nodes; node != NULL;
@@ -211,6 +232,10 @@ find_inner(struct restore *restore, char path[PATH_MAX])
 			       strcmp(origin + 1, inner) == 0);
 	if (facts->is_inside)
 		strcpy(path, inner);
+	if (facts->is_given_up && origin != NULL &&
+	    strcmp(origin + 1, inner) != 0 &&
+	    owner_file_exists(&restore->present, inner))
+		facts->taken_from = origin + 1;
 }
 
 /*
@@ -303,8 +328,6 @@ restore_observe(const struct restore_order *order, struct restore *ret_restore,
 	selection_close(&selection);
 	facts->is_lite = ret_restore->resource.is_lite;
 	facts->is_disabled = ret_restore->resource.is_disabled;
-	/* The keepers may not have seen the stop yet. */
-	facts->has_latest |= facts->is_disabled;
 	return ok;
 }
 

@@ -77,6 +77,15 @@ restore_mark_write(const struct instance *instance,
 	return error == 0;
 }
 
+bool
+restore_mark_remove(const struct instance *instance, struct why *why)
+{
+	int error = owner_file_remove(instance, MARK_FILE);
+
+	return error == 0 || why_fail(why, "%.300s cannot be deleted: %s",
+				 MARK_FILE, strerror(-error));
+}
+
 #define STATE_MAX 8192
 
 /* The length of the two flags that end an archive slot's state file, and the

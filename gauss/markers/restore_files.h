@@ -52,6 +52,9 @@ bool restore_mark_read(
 bool restore_mark_write(const struct instance *instance,
     const struct restore_mark *mark, struct why *why);
 
+/* Deletes gaussha.restored. A missing file is no error. */
+bool restore_mark_remove(const struct instance *instance, struct why *why);
+
 /*
  * A special replication slot marks an instance as being restored from an
  * archive. While the slot exists, openGauss refuses disable_conn() on a

@@ -130,6 +130,13 @@ unfinished_has(const char *command)
 	return host->is_interrupted;
 }
 
+const char *
+unfinished_node_of(const char *command, const char *text)
+{
+	(void)command, (void)text;
+	return host->is_interrupted ? "n1" : "";
+}
+
 bool
 restore_nodes_survey(
     const struct restore *restore, struct restore_plan *plan, struct why *why)

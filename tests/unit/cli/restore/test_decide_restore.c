@@ -72,6 +72,9 @@ the_command_finds_its_own_way_past_a_mount_point(void)
 	CHECK(is_refused(&facts, "without a directory"));
 	facts.is_own = true;
 	CHECK_EQ(decide_restore(&facts, &why), RESTORE_BEGINS);
+	facts.taken_from = "/data/x";
+	CHECK(is_refused(&facts, "run gaussha restore /data/x first"));
+	facts.taken_from = NULL;
 	facts.is_inside = facts.is_marked = facts.is_datadir_unpacked = true;
 	CHECK_EQ(decide_restore(&facts, &why), RESTORE_CONTINUES);
 }

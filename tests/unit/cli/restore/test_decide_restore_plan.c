@@ -93,6 +93,8 @@ the_last_former_data_is_never_deleted_first(void)
 	      IS_EQ(plan.roomy, 2));
 	NODE(1).has_latest = NODE(2).has_data = false;
 	CHECK(!is_planned() && HAS_STR(why.text, "no other node has it"));
+	NODE(1).has_latest = NODE(1).is_superseded = true;
+	CHECK(!is_planned() && HAS_STR(why.text, "no other node has it"));
 	NODE(0).can_rename = false;
 	CHECK(is_planned() && IS_EQ(FATE(0), FATE_COPIED));
 }
@@ -159,22 +161,47 @@ static void
 a_restore_is_finished_where_it_was_begun(void)
 {
 	NODE(2).has_begun = true;
-	CHECK_EQ(decide_restore_host(&plan, true, false), 0);
-	CHECK_EQ(decide_restore_host(&plan, true, true), 2);
+	CHECK_EQ(decide_restore_host(&plan, false), 0);
+	CHECK_EQ(decide_restore_host(&plan, true), 2);
 	NODE(0).has_replaced = NODE(1).has_replaced = true;
-	CHECK_EQ(decide_restore_host(&plan, true, true), 0);
+	CHECK_EQ(decide_restore_host(&plan, true), 0);
 	NODE(1).is_origin = true;
-	CHECK_EQ(decide_restore_host(&plan, true, false), 1);
+	CHECK_EQ(decide_restore_host(&plan, false), 1);
+}
+
+/* Returns -1 for a refusal. */
+static int
+named_host(const char *begun_on)
+{
+	unsigned host;
+
+	return decide_restore_named_host(&plan, begun_on, &host, &why)
+		   ? (int)host
+		   : -1;
 }
 
 static void
 a_new_directory_of_an_old_name_is_restored_here(void)
 {
 	NODE(1).has_replaced = NODE(1).is_origin = true;
-	CHECK_EQ(decide_restore_host(&plan, false, false), 1);
+	CHECK_EQ(named_host(""), 1);
 	NODE(0).has_directory = true;
-	CHECK_EQ(decide_restore_host(&plan, false, false), 0);
-	CHECK_EQ(decide_restore_host(&plan, false, true), 1);
+	CHECK_EQ(named_host(""), 0);
+	CHECK_EQ(named_host("n1"), 0);
+}
+
+static void
+a_directory_that_two_nodes_have_is_never_guessed(void)
+{
+	NODE(1).has_directory = NODE(1).has_begun = true;
+	CHECK_EQ(named_host("n2"), 1);
+	NODE(2).has_replaced = NODE(2).is_origin = true;
+	CHECK(IS_EQ(named_host("n2"), -1) &&
+	      HAS_STR(why.text, "n3 and n2 have each begun"));
+	NODE(0).has_directory = true;
+	plan.members[1] = (struct restore_member){ .name = "n2" };
+	CHECK(IS_EQ(named_host("n2"), -1) &&
+	      HAS_STR(why.text, "was begun on n2"));
 }
 
 CHECK_CASES_WITH(set_up, tear_down,
@@ -188,4 +215,5 @@ CHECK_CASES_WITH(set_up, tear_down,
     the_size_is_measured_once_the_backup_is_recovered,
     a_repeated_command_spares_what_is_restored_or_copied,
     a_restore_is_finished_where_it_was_begun,
+    a_directory_that_two_nodes_have_is_never_guessed,
     a_new_directory_of_an_old_name_is_restored_here)

@@ -50,7 +50,9 @@ static void
 only_the_tables_are_deleted_before_the_recovery(void)
 {
 	CHECK(!restore_datadir_is_given_up(&present));
+	CHECK(holds("touch data/gaussha.restored"));
 	CHECK(restore_datadir_give_up(&present, NULL, &why));
+	CHECK(holds("test ! -e data/gaussha.restored"));
 	CHECK(restore_datadir_is_given_up(&present) &&
 	      instance_is_half_built(&present));
 	CHECK(holds("test ! -e data/base -a ! -e space/PG_9.2_1_n1;"
