@@ -568,19 +568,40 @@ narrow_form(const unsigned char *at)
 	return 0;
 }
 
+const char *
+arguments_first_full_width(const char *text, char *ret_narrow)
+{
+	for (const char *at = text; *at != '\0'; at++) {
+		*ret_narrow = narrow_form((const unsigned char *)at);
+		if (*ret_narrow != 0)
+			return at;
+	}
+	return NULL;
+}
+
+static const char *understood;
+
+void
+arguments_mark_understood(const char *value)
+{
+	understood = value;
+}
+
 bool
 arguments_find_full_width(int argc, char *const argv[], struct why *ret_why)
 {
-	for (int i = 0; i < argc; i++)
-		for (const char *at = argv[i]; *at != '\0'; at++) {
-			char narrow = narrow_form((const unsigned char *)at);
+	for (int i = 0; i < argc; i++) {
+		const char *equals = strchr(argv[i], '=');
+		char narrow;
+		const char *at = arguments_first_full_width(argv[i], &narrow);
 
-			if (narrow == 0)
-				continue;
-			why_set(ret_why,
-			    "argument %d has the full-width character [%.3s]: switch the input method off, and type [%c]",
-			    i + 1, at, narrow);
-			return true;
-		}
+		if (at == NULL || argv[i] == understood ||
+		    (equals != NULL && equals + 1 == understood))
+			continue;
+		why_set(ret_why,
+		    "argument %d has the full-width character [%.3s]: switch the input method off, and type [%c]",
+		    i + 1, at, narrow);
+		return true;
+	}
 	return false;
 }

@@ -142,6 +142,18 @@ struct option_text {
 const struct option_text *arguments_option_text(enum option option);
 
 /*
+ * Returns the first full-width character of a text in UTF-8, or NULL. Sets
+ * *ret_narrow to its equivalent in ASCII.
+ */
+const char *arguments_first_full_width(const char *text, char *ret_narrow);
+
+/*
+ * Makes arguments_find_full_width() skip this value of an option, because the
+ * command has parsed it. The value must point into argv.
+ */
+void arguments_mark_understood(const char *value);
+
+/*
  * Returns true if an argument contains a full-width character, as a Chinese
  * keyboard types it. *ret_why then names the first one.
  */

@@ -292,7 +292,8 @@ static const struct subcommand subcommands[] = {
 	{ "restore", "[DIRECTORY]",
 	    ACCEPTS(OPTION_RESTORE_TO) | ACCEPTS(OPTION_TRIAL) |
 		ACCEPTS(OPTION_BACKUPS) | ACCEPTS(OPTION_YES) |
-		ACCEPTS(OPTION_TIMEOUT) | ACCEPTS(OPTION_DATABASE),
+		ACCEPTS(OPTION_DRY_RUN) | ACCEPTS(OPTION_TIMEOUT) |
+		ACCEPTS(OPTION_DATABASE),
 	    0, "take all nodes back to a point in time, or try a backup",
 	    command_restore, PURPOSE_EMERGENCY,
 	    "Unpacks a backup and recovers it to a time. It shows the result and asks\n"
@@ -341,11 +342,15 @@ command_for_habit(const char *word)
 }
 
 static int
-refuse_subcommand(const char *argument)
+refuse_subcommand(const char *argument, bool may_be_finding)
 {
 	struct why why;
 
-	why_set(&why, "there is no command \"%s\"", argument);
+	if (may_be_finding)
+		why_set(
+		    &why, "there is no command or finding \"%s\"", argument);
+	else
+		why_set(&why, "there is no command \"%s\"", argument);
 	(void)output_failure(&why);
 	if (!help_suggest(
 		stderr, command_for_habit(argument), subcommands, NSUBCOMMANDS))
@@ -365,7 +370,7 @@ help(int argc, char **argv)
 		return 0;
 	if (argc > 0 && subcommand == NULL && strcmp(argv[0], "help") != 0 &&
 	    !is_help_option(argv[0]))
-		return refuse_subcommand(argv[0]);
+		return refuse_subcommand(argv[0], true);
 	if (subcommand != NULL)
 		help_one(stdout, subcommand);
 	else
@@ -412,7 +417,7 @@ run_command(int argc, char **argv)
 	subcommand = find(argv[1]);
 	if (subcommand != NULL)
 		return dispatch(subcommand, argc - 2, argv + 2);
-	return refuse_subcommand(argv[1]);
+	return refuse_subcommand(argv[1], false);
 }
 
 /*

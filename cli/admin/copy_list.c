@@ -193,9 +193,10 @@ print_copies(struct remote_node *const all[], unsigned nnodes)
 		for (const struct listed_copy *copy =
 			 reply != NULL ? reply->copies : NULL;
 		     copy != NULL; copy = copy->next) {
+			/* A single word is translated only with a width. */
 			if (ncopies++ == 0)
 				language_print(stdout,
-				    "%-*s  %7s  %-15s  %-7s  %s\n", width,
+				    "%-*s  %7s  %-15s  %-7s  %-4s\n", width,
 				    "node", "size", "content", "server",
 				    "path");
 			print_copy(all[i]->name, width, copy);

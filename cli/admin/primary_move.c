@@ -20,6 +20,25 @@
 #include "lib/moment.h"
 #include "lib/why.h"
 
+/* Formats the keeper's reply again, which makes its translation known. */
+static void
+print_reply(const char *reply)
+{
+	char node[64];
+	int end = 0, cause = 0;
+	const bool has_node =
+	    sscanf(reply, "%63s is to be the primary%n, because %n", node, &end,
+		&cause) == 1;
+
+	if (has_node && cause > 0)
+		output_line_format(stdout,
+		    "%s is to be the primary, because %s", node, reply + cause);
+	else if (has_node && end > 0 && reply[end] == '\0')
+		output_line_format(stdout, "%s is to be the primary", node);
+	else
+		output_line(stdout, reply);
+}
+
 static bool
 request_primary(const struct selection *selection, enum request_kind kind,
     const char *node, const char *what, struct why *why)
@@ -31,7 +50,7 @@ request_primary(const struct selection *selection, enum request_kind kind,
 	inquiry_describe_caller(what, request.cause, sizeof(request.cause));
 	if (!inquiry_send(&request, why))
 		return false;
-	output_line(stdout, why->text);
+	print_reply(why->text);
 	(void)fflush(stdout);
 	return true;
 }

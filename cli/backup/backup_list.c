@@ -201,6 +201,9 @@ print_span(const struct backup_listing *listing, const struct backup_span *span,
 		output_line_format(out,
 		    "Can be restored: %s to %s (then it was restored)", from,
 		    until);
+	else if (listing->facts->has_primary && listing->archived_s == 0)
+		output_line_format(
+		    out, "Can be restored: %s to %s (now)", from, until);
 	else if (listing->facts->has_primary)
 		output_line_format(out,
 		    "Can be restored: %s to %s (now; the last WAL was archived at %s)",

@@ -20,26 +20,50 @@
 typedef bool node_test(
     const struct check_keeper *keeper, const struct status_node *node);
 
-/* Lists the online nodes that pass the test, as "db on n1, db on n2" or as "n1,
- * n2".  Returns false if there are none. */
+/* Lists one database's online nodes that pass the test, as "db on n1, db on n2"
+ * or as "n1, n2".  Returns false if there are none. */
 static bool
-list_nodes(const struct check_keeper *keeper, node_test *passes,
+list_nodes_of(const struct check_keeper *keeper,
+    const struct status_database *database, node_test *passes,
     bool with_database, struct why *ret_list)
 {
 	char buf[32];
 
 	ret_list->text[0] = '\0';
+	for (const struct status_node *node = database->nodes; node != NULL;
+	     node = node->next) {
+		const char *name = status_lookup_name(node, buf);
+		const bool is_first = ret_list->text[0] == '\0';
+
+		if (!status_lookup_is_online(node) || !passes(keeper, node))
+			continue;
+		if (!with_database)
+			why_set(ret_list, "%s%s%s", ret_list->text,
+			    is_first ? "" : ", ", name);
+		else if (is_first)
+			why_set(
+			    ret_list, "%s%s%s", database->name, " on ", name);
+		else
+			why_set(ret_list, "%s, %s on %s", ret_list->text,
+			    database->name, name);
+	}
+	return ret_list->text[0] != '\0';
+}
+
+/* Joins the lists of all databases. */
+static bool
+list_nodes(const struct check_keeper *keeper, node_test *passes,
+    bool with_database, struct why *ret_list)
+{
+	struct why part;
+
+	ret_list->text[0] = '\0';
 	for (const struct status_database *database = keeper->databases;
 	     database != NULL; database = database->next)
-		for (const struct status_node *node = database->nodes;
-		     node != NULL; node = node->next)
-			if (status_lookup_is_online(node) &&
-			    passes(keeper, node))
-				why_set(ret_list, "%s%s%s%s%s", ret_list->text,
-				    ret_list->text[0] == '\0' ? "" : ", ",
-				    with_database ? database->name : "",
-				    with_database ? " on " : "",
-				    status_lookup_name(node, buf));
+		if (list_nodes_of(
+			keeper, database, passes, with_database, &part))
+			why_set(ret_list, "%s%s%s", ret_list->text,
+			    ret_list->text[0] == '\0' ? "" : ", ", part.text);
 	return ret_list->text[0] != '\0';
 }
 
@@ -227,6 +251,31 @@ is_about_failed_start(
 		   finding_is(finding, FINDING_STANDBY_NO_STREAM));
 }
 
+/* Returns true if the database's resource is disabled, as after gaussha stop.
+ */
+static bool
+is_disabled(const struct check_facts *facts, const char *database)
+{
+	const struct cib *cib = &facts->cluster.cib;
+
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].name, database) == 0)
+			return cib->databases[i].is_disabled;
+	return false;
+}
+
+static void
+advise_start(const struct check_facts *facts, const char *database,
+    struct finding *finding)
+{
+	if (facts->keeper.is_restore_open)
+		findings_set_remedy(finding,
+		    "gaussha status   # a restore has stopped it, and has not finished");
+	else
+		findings_set_remedy(finding,
+		    "gaussha start %s   # it was stopped on purpose", database);
+}
+
 static void
 show_findings(const struct check_facts *facts,
     const struct status_database *database, struct findings *findings)
@@ -251,6 +300,13 @@ show_findings(const struct check_facts *facts,
 		if (is_forecast(&finding) ||
 		    is_about_failed_start(database, &finding))
 			decide_check_corosync_prefer_votes(facts, &finding);
+		if (finding_is(&finding, FINDING_NO_PRIMARY) &&
+		    is_disabled(facts, database->name)) {
+			why_set(&finding.what,
+			    "there is no primary: %s: it was stopped on purpose",
+			    database->name);
+			advise_start(facts, database->name, &finding);
+		}
 		findings->list[nkept++] = finding;
 	}
 	findings->n = nkept;
@@ -444,9 +500,29 @@ check_offline(const struct check_facts *facts, struct findings *findings)
 	}
 }
 
+/* Returns a database that is down, or NULL unless all those are disabled. */
+static const char *
+find_stopped(const struct check_facts *facts)
+{
+	const char *name = NULL;
+	struct why down;
+
+	for (const struct status_database *database = facts->keeper.databases;
+	     database != NULL; database = database->next) {
+		if (!list_nodes_of(
+			&facts->keeper, database, is_down, false, &down))
+			continue;
+		if (!is_disabled(facts, database->name))
+			return NULL;
+		name = database->name;
+	}
+	return name;
+}
+
 static void
 check_down(const struct check_facts *facts, struct findings *findings)
 {
+	const char *stopped = find_stopped(facts);
 	struct finding *finding;
 	struct why down;
 
@@ -457,6 +533,8 @@ check_down(const struct check_facts *facts, struct findings *findings)
 	findings_set_remedy(finding,
 	    "crm_mon -1   # shows why; correct that, then: pcs resource cleanup");
 	decide_check_corosync_prefer_votes(facts, finding);
+	if (stopped != NULL)
+		advise_start(facts, stopped, finding);
 }
 
 static bool

@@ -26,6 +26,8 @@ struct check_keeper {
 	 * down.
 	 */
 	char in_standby[STANDBY_NODES_MAX];
+	/* A restore has not finished; read only if a database is disabled. */
+	bool is_restore_open;
 	/*
 	 * The longest stall of a node or the network that the keeper has seen,
 	 * or 0, and when it happened.

@@ -98,9 +98,13 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
 
 	progress_update("checking the keeper and the database", 0);
 	check_observe_keeper(&facts->keeper);
-	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
 		check_observe_database(&facts->cluster.cib.databases[i],
 		    &facts->corosync, &facts->databases[i]);
+		if (facts->cluster.cib.databases[i].is_disabled)
+			facts->keeper.is_restore_open =
+			    unfinished_has("restore");
+	}
 	check_observe_watchdogs(facts);
 	if (facts->cluster.is_there &&
 	    check_corosync_times(&facts->corosync).tolerance_s != 0 &&

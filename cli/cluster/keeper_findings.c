@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/cluster/keeper_findings.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "cli/cluster/status_lookup.h"
@@ -136,9 +137,24 @@ add_converted(const struct status_database *database, struct findings *findings)
 		    database->metadatabase.trouble);
 }
 
+/* Formats the keeper's sentence again, which makes its translation known. */
 static void
-add_listed(const struct status_finding *listed, struct findings *findings)
+reformat_unsafe(const char *database, const char *sentence, struct why *what)
 {
+	char start[WHY_MAX];
+	const int n = snprintf(start, sizeof(start),
+	    "%s: %s: ", "the next failure may stop the service", database);
+
+	if (n < WHY_MAX && strncmp(sentence, start, (size_t)n) == 0)
+		why_set(what, "the next failure may stop the service: %s: %s",
+		    database, sentence + n);
+}
+
+static void
+add_listed(const struct status_database *database, struct findings *findings)
+{
+	const struct status_finding *listed = database->findings;
+
 	for (; listed != NULL; listed = listed->next) {
 		struct finding *finding = findings_add(findings,
 		    findings_parse_severity(listed->severity), "", "%s",
@@ -149,6 +165,8 @@ add_listed(const struct status_finding *listed, struct findings *findings)
 		TEXT_COPY(finding->id, listed->id);
 		TEXT_COPY(finding->node, listed->node);
 		TEXT_COPY(finding->remedy, listed->remedy);
+		reformat_unsafe(
+		    database->name, listed->sentence, &finding->what);
 	}
 }
 
@@ -157,7 +175,7 @@ keeper_findings_add(
     const struct status_database *database, struct findings *findings)
 {
 	if (database->has.findings)
-		add_listed(database->findings, findings);
+		add_listed(database, findings);
 	else
 		add_converted(database, findings);
 }

@@ -761,6 +761,7 @@ parse_time(const struct arguments *arguments, struct restore_order *order,
 	}
 	if (!restore_time_parse(arguments->end, now, &order->time, why))
 		return false;
+	arguments_mark_understood(arguments->end);
 	if (order->is_trial || !restore_time_is_relative(arguments->end))
 		return true;
 	(void)restore_time_text(order->time, text);

@@ -376,7 +376,7 @@ follow_step(const struct restore_facts *facts,
 	if (progress->rebuilds == REBUILDS_DONE) {
 		why_set(why,
 		    facts->has_scheduled_backups
-			? "%s is restored. A new backup follows by itself; until then gaussha status warns that there is none."
+			? "%s is restored. A new backup follows by itself. Within a minute gaussha status begins to warn that there is none, until that backup is made."
 			: "%s is restored. Make a new base backup now.",
 		    facts->name);
 		return (struct driver_step){ .verdict = DRIVER_DONE };

@@ -90,6 +90,17 @@ decide_restore_keeping_mb(const struct restore_plan *plan)
 	return mb + mb / 20;
 }
 
+/* Returns the space that a copy of the data needs in the parent directory. */
+static int64_t
+copying_mb(const struct restore_plan *plan, const struct restore_survey *node)
+{
+	const int64_t own_mb = node->data_mb + node->wal_mb;
+
+	return (int64_t)decide_room_beside_mb(
+	    (uint64_t)(node->is_parent_apart ? own_mb
+					     : own_mb + plan->needed_mb));
+}
+
 static bool
 can_rename(const struct restore_plan *plan, const struct restore_survey *node)
 {
@@ -106,14 +117,8 @@ can_rename(const struct restore_plan *plan, const struct restore_survey *node)
 static bool
 can_copy(const struct restore_plan *plan, const struct restore_survey *node)
 {
-	const int64_t own_mb = node->data_mb + node->wal_mb;
-
 	return !node->can_rename && !node->is_other_disk_short &&
-	       node->beside_mb >=
-		   (int64_t)decide_room_beside_mb(
-		       (uint64_t)(node->is_parent_apart
-				      ? own_mb
-				      : own_mb + plan->needed_mb));
+	       node->beside_mb >= copying_mb(plan, node);
 }
 
 static enum restore_fate
@@ -290,4 +295,32 @@ decide_restore_may_order(enum restore_fate fate)
 {
 	return fate == FATE_EMPTY || fate == FATE_COPIED ||
 	       fate == FATE_DELETED;
+}
+
+bool
+decide_restore_member_room(
+    const struct restore_plan *plan, unsigned i, struct restore_room *ret_room)
+{
+	const struct restore_survey *node = &plan->members[i].survey;
+	const enum restore_fate fate = plan->members[i].fate;
+	int64_t mb;
+
+	if (fate == FATE_UNKNOWN || fate == FATE_RESTORED ||
+	    (fate == FATE_COPIED && node->has_copy))
+		return false;
+	if (fate == FATE_COPIED ||
+	    (fate == FATE_DELETED && !node->can_rename)) {
+		*ret_room = (struct restore_room){ node->beside_mb,
+			copying_mb(plan, node) };
+		return true;
+	}
+	if (i == plan->host && fate != FATE_DELETED)
+		mb = plan->needed_mb - node->restored_mb;
+	else if (fate == FATE_EMPTY || fate == FATE_TOO_SMALL)
+		mb = (int64_t)decide_room_least_mb((uint64_t)plan->needed_mb) -
+		     node->data_mb - node->wal_mb;
+	else
+		mb = decide_restore_keeping_mb(plan);
+	*ret_room = (struct restore_room){ node->free_mb, MAX(mb, 0) };
+	return true;
 }

@@ -158,4 +158,16 @@ bool decide_restore_deletes_data(const struct restore_plan *plan);
  */
 bool decide_restore_may_order(enum restore_fate fate);
 
+struct restore_room {
+	int64_t free_mb, needed_mb;
+};
+
+/*
+ * Finds the space that member i has, and the further space that it needs. For a
+ * member that deletes its former data, that is the space to keep the data.
+ * Returns false if the member has not replied, or has nothing left to store.
+ */
+bool decide_restore_member_room(
+    const struct restore_plan *plan, unsigned i, struct restore_room *ret_room);
+
 #endif

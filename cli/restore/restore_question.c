@@ -2,6 +2,7 @@
 #include "cli/restore/restore_question.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "cli/driver.h"
 #include "cli/restore/decide_restore_plan.h"
@@ -97,12 +98,43 @@ print_standby(
 	}
 }
 
+/* describe_lack() has the figures of a node that could rename its data. */
+static void
+print_room(const struct restore_plan *plan, unsigned i)
+{
+	const struct restore_member *member = &plan->members[i];
+	struct restore_room room;
+
+	if ((member->fate != FATE_DELETED || !member->survey.can_rename) &&
+	    decide_restore_member_room(plan, i, &room))
+		language_line(stdout,
+		    "    %lld MB are free, and %lld MB are needed",
+		    (long long)room.free_mb, (long long)room.needed_mb);
+}
+
+/* Fills ret_order with the members' indexes, sorted by their names. */
+static void
+sort_members(
+    const struct restore_plan *plan, unsigned ret_order[RESTORE_MEMBERS_MAX])
+{
+	for (unsigned i = 0; i < plan->n; i++) {
+		unsigned at = i;
+
+		for (;
+		     at > 0 && strverscmp(plan->members[ret_order[at - 1]].name,
+				   plan->members[i].name) > 0;
+		     at--)
+			ret_order[at] = ret_order[at - 1];
+		ret_order[at] = i;
+	}
+}
+
 static void
 print_basis(const struct restore_plan *plan)
 {
 	if (plan->amounts.mb_per_s > 0)
 		language_line(stdout,
-		    "The estimate is for %lld MB at %lld MB/s, the speed of the last full backup, and %d s for each start.",
+		    "The estimate is for %lld MB at %lld MB/s, the speed of the last full backup, and %d s for each start. That backup's time includes its waits, so for a small database this is an upper bound.",
 		    (long long)plan->needed_mb, (long long)plan->mb_per_s,
 		    RESTORE_RESTART_S);
 	else
@@ -134,16 +166,25 @@ restore_question_print_plan(
     const struct restore *restore, const struct restore_plan *plan)
 {
 	const struct restore_member *host = &plan->members[plan->host];
+	unsigned order[RESTORE_MEMBERS_MAX] = { 0 };
 	struct why waits;
 
-	if (host->fate != FATE_RESTORED)
+	if (host->fate != FATE_RESTORED && restore->resource.is_disabled)
+		language_line(stdout,
+		    "%s is stopped already. All later commits are lost.",
+		    restore->resource.name);
+	else if (host->fate != FATE_RESTORED)
 		language_line(stdout,
 		    "%s will be stopped on all nodes. All later commits are lost, also those that clients make until the stop.",
 		    restore->resource.name);
 	print_host(plan);
+	print_room(plan, plan->host);
+	sort_members(plan, order);
 	for (unsigned i = 0; i < plan->n; i++)
-		if (i != plan->host)
-			print_standby(plan, &plan->members[i]);
+		if (order[i] != plan->host) {
+			print_standby(plan, &plan->members[order[i]]);
+			print_room(plan, order[i]);
+		}
 	if (decide_restore_stops_first(plan))
 		language_line(stdout,
 		    "The backup is recovered only after the stop, so the rows cannot be checked first.");
@@ -159,15 +200,21 @@ restore_question_print_plan(
 	(void)fflush(stdout);
 }
 
+/* Lists the nodes that have either fate, sorted by their names. */
 static void
-list_nodes(const struct restore_plan *plan, enum restore_fate fate, char *names,
-    size_t size)
+list_nodes(const struct restore_plan *plan, enum restore_fate one,
+    enum restore_fate other, char *names, size_t size)
 {
-	for (unsigned i = 0; i < plan->n; i++)
-		if (plan->members[i].fate == fate)
+	unsigned order[RESTORE_MEMBERS_MAX] = { 0 };
+
+	sort_members(plan, order);
+	for (unsigned i = 0; i < plan->n; i++) {
+		const struct restore_member *member = &plan->members[order[i]];
+
+		if (member->fate == one || member->fate == other)
 			(void)text_append(names, size, "%s%s",
-			    names[0] != '\0' ? ", " : "",
-			    plan->members[i].name);
+			    names[0] != '\0' ? ", " : "", member->name);
+	}
 }
 
 static void
@@ -176,7 +223,7 @@ add_nodes(const struct restore_plan *plan, struct summary *summary)
 	const char *host = plan->members[plan->host].name;
 	char names[WHY_MAX / 2] = "";
 
-	list_nodes(plan, FATE_DELETED, names, sizeof(names));
+	list_nodes(plan, FATE_DELETED, FATE_DELETED, names, sizeof(names));
 	if (names[0] == '\0')
 		summary_add(summary, "Nodes",
 		    "%s becomes the primary, and the others copy its data",
@@ -232,8 +279,7 @@ restore_question_fill(const struct restore *restore,
 	add_nodes(plan, summary);
 	summary_add(summary, "Clients", "%s", describe_waits(plan, &waits));
 	add_data(restore, progress, last_commit, summary);
-	list_nodes(plan, FATE_RENAMED, keeping, sizeof(keeping));
-	list_nodes(plan, FATE_COPIED, keeping, sizeof(keeping));
+	list_nodes(plan, FATE_RENAMED, FATE_COPIED, keeping, sizeof(keeping));
 	if (keeping[0] != '\0')
 		summary_add(summary, "Undo",
 		    "restore the copy %s.before-TIME, which is kept on %s",

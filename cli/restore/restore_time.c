@@ -266,7 +266,7 @@ convert(const char *text, const struct typed *typed, time_t *ret_time,
 		    restore_time_seconds(times[1], second));
 	if (n == 0 && typed->zone[0] != '\0')
 		return why_fail(why,
-		    "\"%s\" does not end with this node's time zone: give the hours from 0 to 23, and the offset from UTC, as in \"2026-01-31 14:00+08\"",
+		    "\"%s\" ends neither with this node's time zone nor with a known zone's name: give the hours from 0 to 23, and a name or the offset from UTC, as in \"2026-01-31 14:00 Asia/Shanghai\" or \"2026-01-31 14:00+08\"",
 		    text);
 	if (n == 0)
 		return why_fail(why,

@@ -115,15 +115,36 @@ print_fallbacks(const struct history_fallback *fallback, FILE *out)
 	table_print(&table, out);
 }
 
+/* The proof is the keeper's text.  For a Chinese terminal, the proof of
+ * Pacemaker's fencings is formatted again, and any other is quoted. */
 static void
-put_fencing(struct table *table, const struct history_fencing *fencing)
+put_proof(struct table *table, const char *proof, FILE *out)
+{
+	char client[64], origin[64];
+
+	if (!language_is_chinese(out) || proof[0] == '\0')
+		table_set(table, FENCING_PROOF, "%s", proof);
+	else if (sscanf(proof,
+		     "reported by Pacemaker, requested by %63s on %63s", client,
+		     origin) == 2)
+		table_set(table, FENCING_PROOF,
+		    "reported by Pacemaker, requested by %s on %s", client,
+		    origin);
+	else
+		table_set(
+		    table, FENCING_PROOF, "in its own words: \"%s\"", proof);
+}
+
+static void
+put_fencing(
+    struct table *table, const struct history_fencing *fencing, FILE *out)
 {
 	table_row(table);
 	put_when(table, FENCING_WHEN, (time_t)fencing->when);
 	table_set(table, FENCING_TARGET, "%s", fencing->target);
 	table_set(table, FENCING_BY, "%s", fencing->by);
 	table_set(table, FENCING_DEVICE, "%s", fencing->device);
-	table_set(table, FENCING_PROOF, "%s", fencing->proof);
+	put_proof(table, fencing->proof, out);
 }
 
 /* Prints the table of fencings, or nothing if no node was fenced. */
@@ -137,7 +158,7 @@ print_fencings(const struct history_fencing *fencing, FILE *out)
 	language_print(out, "\nfencings:\n");
 	table_begin(&table, fencing_headings, FENCINGS_COUNT);
 	for (; fencing != NULL; fencing = fencing->next)
-		put_fencing(&table, fencing);
+		put_fencing(&table, fencing, out);
 	table_print(&table, out);
 }
 

@@ -299,6 +299,23 @@ is_unmanaged(const struct status_database *database)
 	return node == NULL;
 }
 
+/*
+ * Returns true if no node has the database because its resource is disabled,
+ * as after gaussha stop or during a restore.
+ */
+static bool
+is_stopped(const struct status_database *database,
+    const struct status_options *options)
+{
+	const struct cib *cib = options->cib;
+
+	for (unsigned i = 0; cib != NULL && i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].name, database->name) == 0)
+			return cib->databases[i].is_disabled &&
+			       is_unmanaged(database);
+	return false;
+}
+
 static void
 put_nodes(struct table *table, const struct status_database *database,
     const struct status_options *options)
@@ -314,7 +331,9 @@ put_nodes(struct table *table, const struct status_database *database,
 			table_set(table, COLUMN_STATE, "node in standby");
 		else if (status_lookup_is_online(node) &&
 			 is_unmanaged(database))
-			table_set(table, COLUMN_STATE, "not managed");
+			table_set(table, COLUMN_STATE, "%s",
+			    is_stopped(database, options) ? "stopped"
+							  : "not managed");
 		else if (status_lookup_is_online(node))
 			put_state(table, node, options->is_terminal);
 		if (is_mixed)
@@ -340,13 +359,19 @@ mark_changes(struct table *table, const struct status_database *before,
 
 /* Writes "db: primary n1, term 7, promotions are paused". */
 static void
-write_heading(const struct status_database *database, char *line, size_t size)
+write_heading(const struct status_database *database,
+    const struct status_options *options, char *line, size_t size)
 {
 	const struct status_record *record = &database->record;
 	const struct status_node *primary = status_lookup_primary(database);
 	const char *wait = database->service.sentence;
 	char buf[32];
 
+	if (is_stopped(database, options)) {
+		phrase_set(line, size, "%s: stopped on purpose, on all nodes",
+		    database->name);
+		return;
+	}
 	if (is_unmanaged(database)) {
 		phrase_set(line, size, "%s: not managed by the cluster",
 		    database->name);
@@ -711,11 +736,14 @@ print_database(const struct keeper_status *status,
 	static struct table table;
 	char heading[512], heading_before[512];
 
-	write_heading(database, heading, sizeof(heading));
+	write_heading(database, options, heading, sizeof(heading));
 	if (before != NULL)
-		write_heading(before, heading_before, sizeof(heading_before));
+		write_heading(
+		    before, options, heading_before, sizeof(heading_before));
 	output_text(out, heading,
-	    in_color ? heading_color(database) : COLOR_NONE,
+	    !in_color                       ? COLOR_NONE
+	    : is_stopped(database, options) ? COLOR_WARNING
+					    : heading_color(database),
 	    before != NULL && strcmp(heading, heading_before) != 0);
 	finding_pages_print_line(
 	    id_on_terminal(database, FINDING_WRITES_WAIT, options), "", out);
@@ -729,8 +757,9 @@ print_database(const struct keeper_status *status,
 	else
 		table_print(&table, out);
 	if (is_unmanaged(database)) {
-		language_print(out,
-		    "its resource was removed, or has not started yet; if a start has failed, crm_mon -1 says why\n");
+		if (!is_stopped(database, options))
+			language_print(out,
+			    "its resource was removed, or has not started yet; if a start has failed, crm_mon -1 says why\n");
 		print_findings(database, options->is_terminal, out);
 		return;
 	}

@@ -27,7 +27,8 @@ struct status_options {
 	 * wording. Other output must not change, because scripts read it.
 	 */
 	bool is_terminal;
-	const struct cib *cib; /* for looking up the virtual IPs; may be NULL */
+	/* For the virtual IPs and for disabled databases; may be NULL. */
+	const struct cib *cib;
 	struct table_layout *layout; /* NULL: the columns fit their texts */
 	/*
 	 * Returns lines on the settings in which a database's nodes differ; may

@@ -82,6 +82,16 @@ look_up(const struct catalog *catalog, const char *begin, size_t n)
 	return catalog->find_entry(entry);
 }
 
+/* Returns true if the text has a "%" other than that of "30% of" or "30%". */
+static bool
+looks_like_format(const char *text)
+{
+	for (const char *at = text; (at = strchr(at, '%')) != NULL; at++)
+		if (strchr(" ,;)", at[1]) == NULL)
+			return true;
+	return false;
+}
+
 bool
 catalog_text(const struct catalog *catalog, char ret_text[CATALOG_TEXT_MAX],
     const char *english)
@@ -93,10 +103,10 @@ catalog_text(const struct catalog *catalog, char ret_text[CATALOG_TEXT_MAX],
 		return snprintf(ret_text, CATALOG_TEXT_MAX, "%s", found) <
 		       CATALOG_TEXT_MAX;
 	/*
-	 * Do not look up an already formatted text that contains "%", because
-	 * it could match the catalog's entry for a printf() format.
+	 * Do not look up an already formatted text that has a conversion,
+	 * because it could match the catalog's entry for a printf() format.
 	 */
-	found = strchr(begin, '%') == NULL ? look_up(catalog, begin, n) : NULL;
+	found = looks_like_format(begin) ? NULL : look_up(catalog, begin, n);
 	return found != NULL && snprintf(ret_text, CATALOG_TEXT_MAX, "%.*s%s%s",
 				    (int)(begin - english), english, found,
 				    begin + n) < CATALOG_TEXT_MAX;

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "cli/arguments.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "lib/phrase.h"
@@ -58,7 +59,8 @@ summary_confirm(
 bool
 summary_prompt(const char *question, const char *word)
 {
-	char line[128];
+	char line[128], narrow;
+	const char *wide;
 
 	fprintf(stderr, "%s ", language_translate(stderr, question));
 	(void)fflush(stderr);
@@ -67,5 +69,12 @@ summary_prompt(const char *question, const char *word)
 		return false;
 	}
 	line[strcspn(line, "\n")] = '\0';
-	return strcmp(line, word) == 0;
+	if (strcmp(line, word) == 0)
+		return true;
+	wide = arguments_first_full_width(line, &narrow);
+	if (wide != NULL)
+		language_line(stderr,
+		    "The answer has the full-width character [%.3s]: switch the input method off, and type [%c].",
+		    wide, narrow);
+	return false;
 }

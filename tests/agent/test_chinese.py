@@ -129,6 +129,40 @@ def test_check_has_chinese_findings_and_totals():
     assert re.search(r"\n\d+ 个故障，\d+ 个警告\n$", screen)
 
 
+def test_a_full_width_answer_is_named(keeper):
+    keeper.change(n1={"presence": "away"})
+    with Terminal(*CHINESE, "promote", "--force", "n2") as terminal:
+        terminal.expect("是否将 db 的节点 n2 升主？")
+        terminal.type("ｎ２\n")
+        terminal.expect(r"全角字符 \[ｎ\]")
+        terminal.expect("gaussha: 未确认：未执行任何操作")
+
+
+def test_a_full_width_colon_is_blamed_only_if_the_time_is_not_understood():
+    assert "全角" not in screen_of("restore", "--to", "2099-01-04 12：00：00", "--dry-run")
+    assert "全角" not in screen_of("restore", "--to=2099-01-04 12：00：00", "--dry-run")
+    assert "全角" in screen_of("restore", "--to", "2099-01-04 １２:00", "--dry-run")
+
+
+def test_check_translates_the_forecast_and_the_stopped_nodes(keeper):
+    sentence = "the next failure may stop the service: db: nobody could take over"
+    keeper.change(n1={"running": False}, n2={"running": False})
+    change_status(keeper, findings=[finding("failover_unsafe", sentence)])
+    screen = screen_of("check", "--local")
+    assert "再发生一次故障就可能中断业务：db；原文：“nobody could take over”" in screen
+    assert "db 在 n1、n2 上未运行" in screen
+
+
+def test_the_fencings_are_chinese_or_quoted(keeper):
+    row = {"when": 1, "target": "n1", "by": "n2"}
+    (keeper.directory / "status").write_text(json.dumps({"databases": [], "fencings": [
+        {**row, "device": "Pacemaker's", "proof": "reported by Pacemaker, requested by crmd on n2"},
+        {**row, "device": "fence_gaussha", "proof": "its lease has ended"}]}))
+    screen = screen_of("history")
+    assert re.search("Pacemaker 的设备 +由 Pacemaker 报告，请求方为 n2 上的 crmd", screen)
+    assert "原文：“its lease has ended”" in screen
+
+
 def test_the_warnings_of_a_plan_are_chinese_only_on_a_terminal(slow_import):
     words = ["env", "LANG=zh_CN.UTF-8", *slow_import[:slow_import.index("--apply")]]
     with Terminal(*words) as terminal:

@@ -393,7 +393,7 @@ class Refusals(unittest.TestCase):
         self.assertIn("usage: gaussha status", gaussha("status", "--x").stderr)
 
     def test_help_is_for_what_there_is(self):
-        self.assert_refused(2, 'there is no command "frobnicate"', "help", "frobnicate")
+        self.assert_refused(2, 'there is no command or finding "frobnicate"', "help", "frobnicate")
         for words in (["help", "status"], ["--help", "status"], ["status", "--help"],
                       ["status", "db", "-h"], ["promote", "--help"]):
             done = gaussha(*words)

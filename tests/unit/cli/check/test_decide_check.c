@@ -724,6 +724,23 @@ a_database_that_does_not_run_is_a_warning(void)
 }
 
 static void
+a_disabled_database_needs_only_a_start(void)
+{
+	all_is_well();
+	keeper_has(NO_SUCCESSOR
+	    ",'nodes':[" ONLINE(1, OWNER) "," ONLINE(2, OWNER) "]");
+	facts.cluster.cib.databases[0].is_disabled = true;
+	CHECK(finds(SEVERITY_FAULT, "keeper",
+	    "there is no primary: db: it was stopped on purpose",
+	    "gaussha start db"));
+	CHECK(finds(SEVERITY_WARNING, "keeper",
+	    "no database runs: db on n1, db on n2", "gaussha start db"));
+	facts.keeper.is_restore_open = true;
+	CHECK(finds(SEVERITY_FAULT, "keeper", "there is no primary",
+	    "a restore has stopped it"));
+}
+
+static void
 an_archive_without_a_command_is_a_warning(void)
 {
 	all_is_well();
@@ -1324,6 +1341,7 @@ CHECK_CASES(the_remedy_for_an_invalid_parameter_has_its_name,
     hot_standby_is_as_the_version_wants_it,
     hot_standby_is_not_advised_where_it_could_stop_a_start,
     a_server_that_hides_its_sessions_is_a_fault,
+    a_disabled_database_needs_only_a_start,
     an_archive_without_a_command_is_a_warning,
     the_problems_of_the_backups_storage_are_told,
     a_gap_in_the_archive_is_a_warning, slots_and_slow_replay_get_advice,

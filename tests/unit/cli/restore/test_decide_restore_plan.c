@@ -42,6 +42,28 @@ is_planned(void)
 }
 
 static void
+the_room_that_is_shown_is_the_room_that_decides(void)
+{
+	struct restore_room room;
+
+	NODE(2).can_rename = false;
+	CHECK(is_planned() && decide_restore_member_room(&plan, 0, &room));
+	CHECK(IS_EQ(room.free_mb, 9000) && IS_EQ(room.needed_mb, 1000));
+	for (unsigned i = 1; i < plan.n; i++) {
+		int64_t *free_mb =
+		    i == 1 ? &NODE(i).free_mb : &NODE(i).beside_mb;
+
+		CHECK(decide_restore_member_room(&plan, i, &room));
+		*free_mb = room.needed_mb;
+		CHECK(is_planned() && FATE(i) != FATE_DELETED);
+		--*free_mb;
+		CHECK(is_planned() && FATE(i) == FATE_DELETED);
+	}
+	plan.members[1].has_replied = false;
+	CHECK(is_planned() && !decide_restore_member_room(&plan, 1, &room));
+}
+
+static void
 data_is_kept_wherever_there_is_room(void)
 {
 	CHECK(is_planned() && !decide_restore_deletes_data(&plan));
@@ -206,6 +228,7 @@ a_directory_that_two_nodes_have_is_never_guessed(void)
 
 CHECK_CASES_WITH(set_up, tear_down,
     a_restore_in_place_has_emptied_only_its_own_node,
+    the_room_that_is_shown_is_the_room_that_decides,
     data_is_kept_wherever_there_is_room,
     a_mount_point_is_copied_if_its_parent_has_room,
     only_data_that_the_question_names_is_overwritten,

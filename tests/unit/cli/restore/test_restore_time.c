@@ -73,6 +73,7 @@ what_is_not_one_moment_is_refused(void)
 		{ "24:10", "there is no time" },
 		{ "12:00:61", "there is no time" },
 		{ "12:00 EST", "this node's time zone" },
+		{ "12:00 Asia/Beijing", "14:00 Asia/Shanghai" },
 		{ "2:30 pm", "from 0 to 23" },
 	};
 

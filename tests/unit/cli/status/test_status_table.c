@@ -95,6 +95,25 @@ a_database_that_was_given_back_is_told_to_be_nobody_s(void)
 }
 
 static void
+a_disabled_database_is_stopped_on_purpose(void)
+{
+	static const struct cib cib = { .ndatabases = 1,
+		.databases = { { .name = "db", .is_disabled = true } } };
+	static const char says[] =
+	    "{\"databases\":[{\"name\":\"db\","
+	    "\"view\":{\"active\":true},\"nodes\":[{\"id\":1,"
+	    "\"presence\":\"heard\",\"name\":\"n1\","
+	    "\"has_database\":false}]}]}";
+
+	options.cib = &cib;
+	CHECK_HAS(show(says), "db: stopped on purpose, on all nodes\n");
+	CHECK_HAS(shown, "n1    online  stopped\n");
+	CHECK_LACKS(shown, "crm_mon");
+	CHECK_HAS(show(keeper_says), "db: primary n1");
+	options.cib = NULL;
+}
+
+static void
 what_is_not_known_is_not_shown(void)
 {
 	CHECK(shows("\"running\":true",
@@ -274,6 +293,7 @@ a_terminal_gets_the_addresses_that_follow_the_primary(void)
 
 CHECK_CASES(a_terminal_gets_the_addresses_that_follow_the_primary,
     a_build_is_no_reason_to_ask_pacemaker, an_offline_node_reaches_no_gateway,
+    a_disabled_database_is_stopped_on_purpose,
     a_database_that_was_given_back_is_told_to_be_nobody_s,
     a_healthy_database_is_a_line_a_node_and_a_verdict,
     where_the_reason_stands_is_told_while_a_database_does_not_run,

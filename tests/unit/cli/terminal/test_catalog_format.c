@@ -17,6 +17,7 @@ static const char *const entries[][2] = {
 	{ "on %s", "ON %s" },
 	{ "the disk is full", "FULL" },
 	{ "rebuilt", "REBUILT" },
+	{ "only 30% of it", "30% ONLY" },
 };
 
 static const char *
@@ -65,6 +66,8 @@ an_argument_is_translated_unless_it_could_be_a_name_or_is_quoted(void)
 {
 	CHECK_STR(translated("%s: %s", "n2 is away", "the disk is full"),
 	    "n2 AWAY:: FULL");
+	CHECK_STR(translated("%s: %s", "only 30% of it", "on %s"),
+	    "30% ONLY:: on %s");
 	CHECK_STR(translated("%s is being %s", "rebuilt", "rebuilt"),
 	    "rebuilt IS REBUILT");
 	CHECK_STR(translated("its log has: %s", "the disk is full"),
