@@ -55,12 +55,11 @@ can_replace(const struct restore_facts *facts, struct why *why)
 		why_set(why,
 		    "%.200s: run pcs resource disable %.64s, and restore the backup into %.150s itself",
 		    facts->obstacle, facts->name, facts->datadir);
-	else if (!facts->is_beside)
-		why_set(why,
-		    "%.150s must be beside the data directory: move it to %.150s.restored",
-		    facts->directory, facts->datadir);
 	else
-		return true;
+		return facts->is_beside ||
+		       why_fail(why,
+			   "%.150s must be beside the data directory: move it to %.150s.restored",
+			   facts->directory, facts->datadir);
 	return false;
 }
 
