@@ -32,7 +32,10 @@ of_silent(const struct score_facts *facts)
 {
 	if (facts->hands_over && !facts->has_grant)
 		return with_score(SCORE_SICK);
-	if (!facts->has_answered)
+	/* The server may have been restarted before the keeper withdrew its
+	 * score. */
+	if (!facts->has_answered &&
+	    (!facts->has_ended_as_primary || facts->is_reviving))
 		return (struct score_verdict){ .stays = true };
 	return facts->was_primary ? with_score(SCORE_PRIMARY)
 				  : no_score("its database does not answer");

@@ -69,6 +69,9 @@ struct score_facts {
 	/* The server has answered at least once since this keeper found it. */
 	bool has_answered;
 	bool was_primary; /* its role at its last answer */
+	/* This keeper has seen the primary's process end, and the server has
+	 * not streamed or served since. */
+	bool has_ended_as_primary;
 	bool is_primary;
 	/* The keepers have allowed its promotion, which is under way. */
 	bool has_grant;

@@ -42,6 +42,7 @@ fill_own(const struct database *database, struct score_facts *facts)
 	facts->answers = observer->is_seen && observer->seen.run != 0;
 	facts->has_answered = observer->has_answered;
 	facts->was_primary = observer->was_primary;
+	facts->has_ended_as_primary = observer->holds_back;
 	facts->is_primary = observer_sees_primary(database);
 	facts->has_grant =
 	    promotion_status_has_grant(database) &&

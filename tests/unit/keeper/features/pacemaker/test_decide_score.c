@@ -226,7 +226,12 @@ a_new_keeper_says_nothing_of_a_database_that_has_not_answered_it_yet(void)
 	struct score_facts facts = healthy();
 
 	facts.answers = false;
-	facts.has_answered = false;
+	facts.has_answered = facts.was_primary = false;
+	CHECK(stays(&facts));
+	/* A dead primary was restarted before its score was withdrawn. */
+	facts.has_ended_as_primary = true;
+	CHECK(is(&facts, SCORE_NONE, "its database does not answer"));
+	facts.is_reviving = true;
 	CHECK(stays(&facts));
 }
 
