@@ -201,6 +201,10 @@ fi
 - A restore shows each node's part and the clients' waits before it asks. The
   answer, and --yes, also deletes the former data of nodes without room. It
   handles mount points, and can be finished from any node.
+- A promotion could lose acknowledged commits in two rare histories: after a
+  crash of a primary before its first checkpoint, and after a failed promotion
+  beside a running primary. Both are repaired.
+- gaussha check names the timeout that a gate of an older setup lacks.
 - A running primary is stopped only for a successor that has shown that it
   lacks the same trouble. Otherwise it stays, or is restarted once.
 - status, switchover and Pacemaker's scores name the same successor, which
