@@ -470,10 +470,10 @@ finish(struct weighing *weighing, struct vote_verdict *verdict)
 		state->interrupted = facts->now;
 	}
 	/*
-	 * A node that cannot be sure that its record is up to date (it has no
-	 * continuity) also announces that it gives up the vote, for example if
-	 * it was absent while the other keepers worked. It can never get the
-	 * vote before the keepers agree on a new membership.
+	 * A node may have missed changes of the keepers' record, for example
+	 * while it was absent. Such a node (one without continuity) cannot get
+	 * the vote before the keepers agree on a new membership, so it
+	 * announces that it gives up the vote.
 	 */
 	if (facts->has_corosync && facts->keeper.is_known && !verdict->cast &&
 	    !is_continuous(state, facts) &&

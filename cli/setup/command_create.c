@@ -45,7 +45,8 @@ warn_of_cluster(const struct plan *plan, bool is_soft, FILE *out)
 		    plan->rules.owner, plan->rules.owner, plan->database);
 }
 
-/* Warns of what the cluster may do to its nodes, and of lease=soft. */
+/* Warns that the cluster may reboot its nodes, and of the risks of lease=soft.
+ */
 static void
 print_warnings(
     const struct plan *plan, const struct adopt_facts *facts, FILE *out)

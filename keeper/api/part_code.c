@@ -4,7 +4,8 @@
 #include "lib/field.h"
 #include "lib/wire.h"
 
-/* In a packet, the bytes of a piece follow these fields. */
+/* A node's part of the report is sent in pieces. In each packet, the bytes of
+ * one piece follow these fields. */
 static const struct field fields[] = {
 	{ FIELD_IS_NUMBER(struct part_message, id, 4) },
 	{ FIELD_IS_NUMBER(struct part_message, from_s, 4) },

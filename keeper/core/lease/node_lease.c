@@ -284,9 +284,10 @@ on_edge_timer(void *context)
 }
 
 /*
- * Sets a timer for the end of the lease or the watchdog's last feed, whichever
- * comes first. Databases must be killed within the second before the watchdog
- * resets the node, and the regular timer is too coarse for that.
+ * Sets a timer for the end of the lease, or for the time after which the
+ * watchdog may no longer be fed, whichever comes first. Databases must be
+ * killed within the second before the watchdog resets the node, and the regular
+ * timer is too coarse for that.
  */
 static void
 watch_edges(struct keeper *keeper, struct moment now)

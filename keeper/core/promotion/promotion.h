@@ -14,7 +14,8 @@
  *    acknowledge is on a standby that refuses. None of these standbys may be
  *    ahead of the candidate, so the candidate has all those commits.
  * 3. All keepers of the view store the grant (record.h), and with it the new
- *    primary's rule. The old rules stay in the record.
+ *    primary's rule. The old rules stay in the record. The grant is stored only
+ *    if the record is still the one that step 2 has judged.
  * 4. The candidate takes the lease, a permission to serve that expires unless
  *    it is renewed (lease/node_lease.h), and its server is promoted. The server
  *    cannot acknowledge yet, because its synchronous_standby_names matches no
@@ -55,11 +56,12 @@
  * Positions are compared by term first, so a commit may be acknowledged only
  * when its standbys have WAL of the primary's present term. A promoted standby
  * ensures that, because all of its commits have its new term. A running primary
- * that gets a new term may have older commits that still wait. Another node may
- * have WAL of a term in between, and would seem to be ahead of a standby that
- * has only those commits. So this primary closes its names before step 4, and
- * step 5 waits until enough standbys have flushed WAL of the new term. This is
- * the term barrier (sync/syncrep.h).
+ * gets a new term after another node's failed promotion, and may have older
+ * commits that still wait. That other node may have WAL of a term in between,
+ * and would seem to be ahead of a standby that has only those commits. So
+ * before step 4 this primary sets a synchronous_standby_names that matches no
+ * standby, and step 5 waits until enough standbys have flushed WAL of the new
+ * term. This is the term barrier (sync/syncrep.h).
  */
 #ifndef KEEPER_CORE_PROMOTION_PROMOTION_H
 #define KEEPER_CORE_PROMOTION_PROMOTION_H

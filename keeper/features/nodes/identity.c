@@ -60,9 +60,9 @@ set_aside(struct keeper *keeper, const char *file)
 
 /*
  * Renames the file with the database's watermark, the WAL position up to which
- * this node has acknowledged commits, unless the watermark has a cluster id.
- * Such a watermark stays valid, because it describes the data directory and not
- * the node's membership.
+ * this node has acknowledged commits, unless the watermark names the cluster
+ * of keepers that granted its term. No other cluster can misread such a
+ * watermark, and it still describes the data directory.
  */
 static bool
 set_watermark_aside(struct keeper *keeper, const char *database)

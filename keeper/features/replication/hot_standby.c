@@ -188,8 +188,9 @@ hot_standby_consistency_tick(struct database *database, struct moment now)
 	log_doubt(database->name, before, database->consistency.doubt);
 }
 
-/* Delay before a change of a history entry is sent again. If two standbys
- * change the same entry at once, one change is lost and must be repeated. */
+/* Delay before this keeper again sends the other keepers its addition to a
+ * promotion's entry in "gaussha history". If two standbys change the same entry
+ * at once, one change is lost and must be repeated. */
 #define AMEND_AGAIN_MS 200
 
 #define SESSION "session %" PRIu64 " (%s, %s, %s)"
