@@ -20,7 +20,7 @@
 #include "tests/simulators/sim/search.h"
 #include "tests/simulators/sim/walk.h"
 
-#define MOST 1000000 /* worlds, where all are to be seen */
+#define MOST 2000000 /* worlds, where all are to be seen */
 #define DEEP 4000000
 
 struct options {
