@@ -14,6 +14,33 @@
  */
 #define STOPS_MS 5000
 
+/* Notes the record's term once it is certain, which needs an active view. */
+static void
+note_term(struct database *database)
+{
+	const struct record *record = view_record(&database->view);
+	struct switchover *switchover = &database->switchover;
+
+	if (record != NULL && !switchover->has_term) {
+		switchover->has_term = true;
+		switchover->term = record->term;
+	}
+}
+
+/*
+ * True if another node than the requested one was granted a promotion after the
+ * request. The administrator has not agreed to lose that node's commits.
+ */
+static bool
+is_force_outdated(const struct database *database)
+{
+	const struct record *record = view_last_record(&database->view);
+	const struct switchover *switchover = &database->switchover;
+
+	return switchover->has_term && record->term > switchover->term &&
+	       record->primary.node != switchover->node;
+}
+
 void
 switchover_on_message(struct database *database,
     const struct switchover_message *message, struct moment now)
@@ -31,6 +58,7 @@ switchover_on_message(struct database *database,
 						: SWITCHOVER_FORCED_MS),
 	};
 	strcpy(database->switchover.cause, message->cause);
+	note_term(database);
 	log_info("%s: %s was asked for as the new primary%s", database->name,
 	    peers_name(&database->peers, message->node),
 	    message->is_forced ? ", even if commits are lost" : "");
@@ -48,7 +76,7 @@ switchover_is_for_us(const struct database *database, struct moment now)
 bool
 switchover_forces_us(const struct database *database, struct moment now)
 {
-	return database->switchover.is_forced &&
+	return database->switchover.is_forced && !is_force_outdated(database) &&
 	       switchover_is_for_us(database, now);
 }
 
@@ -90,6 +118,16 @@ switchover_tick(struct database *database, struct moment now)
 
 	if (switchover->node == 0)
 		return;
+	note_term(database);
+	if (switchover->is_forced && is_force_outdated(database)) {
+		switchover->is_forced = false;
+		switchover->from =
+		    view_last_record(&database->view)->primary.node;
+		log_warning(
+		    "%s: another node was promoted meanwhile, so %s is promoted only if no commit is lost",
+		    database->name,
+		    peers_name(&database->peers, switchover->node));
+	}
 	if (primary == NULL)
 		wait_for_stop(switchover, now);
 	if (primary != NULL && primary->node == switchover->node &&

@@ -30,6 +30,10 @@ struct switchover {
 	uint32_t node; /* requested primary; 0: none */
 	uint32_t from; /* the recorded primary when the request arrived */
 	bool is_forced;
+	/* The record's term when the request arrived, or when a view next
+	 * formed. */
+	bool has_term;
+	uint64_t term;
 	struct moment until;
 	struct moment latest; /* `until` is never extended beyond this */
 	char cause[HISTORY_CAUSE_MAX]; /* cause for the history; may be "" */

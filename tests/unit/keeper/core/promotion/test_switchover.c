@@ -35,6 +35,28 @@ the_target_stays_wanted_until_the_old_primary_has_stopped(void)
 	CHECK_EQ(database.switchover.node, 0);
 }
 
+/* n2's forced promotion fails, and n3 serves until n2 is back. */
+static void
+force_ends_when_another_node_is_promoted(void)
+{
+	struct switchover_message message = {
+		.node = 2, .is_forced = true, .for_ms = SWITCHOVER_FORCED_MS
+	};
+	struct record *stored = &database.view.stored.record;
+
+	begun = moment_now();
+	database.view.phase = VIEW_ACTIVE;
+	*stored = (struct record){ .term = 5, .primary.node = 1 };
+	switchover_on_message(&database, &message, begun);
+	*stored = (struct record){ .term = 6, .primary.node = 2 };
+	CHECK(is_wanted_after(1) && switchover_forces_us(&database, begun));
+	*stored = (struct record){ .term = 7, .primary.node = 3 };
+	CHECK(!switchover_forces_us(&database, begun));
+	CHECK(is_wanted_after(2));
+	*stored = (struct record){ .term = 8, .primary.node = 2 };
+	CHECK(is_wanted_after(3) && !switchover_forces_us(&database, begun));
+}
+
 static const char *
 name(uint32_t node)
 {
@@ -160,7 +182,8 @@ clients_are_not_moved_to_a_worse_node(void)
 	CHECK(decide_switchover(&facts, name, NULL));
 }
 
-CHECK_CASES(the_target_stays_wanted_until_the_old_primary_has_stopped,
+CHECK_CASES(force_ends_when_another_node_is_promoted,
+    the_target_stays_wanted_until_the_old_primary_has_stopped,
     clients_are_not_moved_to_a_worse_node, a_standby_that_follows_closely_may,
     each_obstacle_is_named,
     what_the_promotion_would_be_refused_for_is_said_before,
