@@ -18,12 +18,11 @@
 static void
 note_term(struct database *database)
 {
-	const struct record *record = view_record(&database->view);
 	struct switchover *switchover = &database->switchover;
 
-	if (record != NULL && !switchover->has_term) {
+	if (view_is_active(&database->view) && !switchover->has_term) {
 		switchover->has_term = true;
-		switchover->term = record->term;
+		switchover->term = view_last_record(&database->view)->term;
 	}
 }
 

@@ -46,6 +46,8 @@ force_ends_when_another_node_is_promoted(void)
 
 	begun = moment_now();
 	database.view.phase = VIEW_ACTIVE;
+	database.view.group.nnodes = 1;
+	database.view.verdict.quorate = true;
 	*stored = (struct record){ .term = 5, .primary.node = 1 };
 	switchover_on_message(&database, &message, begun);
 	*stored = (struct record){ .term = 6, .primary.node = 2 };
