@@ -60,16 +60,21 @@ scratch_has(const struct scratch *scratch, const char *name)
 	return access(path, F_OK) == 0;
 }
 
-/* A program of the installation. */
+/* A program of the installation. It is replaced by a rename, because the
+ * product may be running the former one. */
 static inline void
 scratch_program(
     const struct scratch *scratch, const char *name, const char *text)
 {
-	char path[PATH_MAX];
+	char path[PATH_MAX], next[PATH_MAX + 8];
 
 	snprintf(path, sizeof(path), "%s/bin/%s", scratch->gausshome, name);
-	scratch_write(scratch, path, text);
-	chmod(path, 0755);
+	snprintf(next, sizeof(next), "%s.next", path);
+	scratch_write(scratch, next, text);
+	if (chmod(next, 0755) != 0 || rename(next, path) != 0) {
+		perror(path);
+		exit(1);
+	}
 }
 
 static inline void
