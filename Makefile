@@ -224,4 +224,4 @@ clean:
 
 .PHONY: all deps update-po install rpm deb clean FORCE
 .SECONDARY:
--include $(shell find $(sort $(BUILD) build build-san build-fuzz) -regex '[^/]*/\(root\|deb\|rpm\|systems\|vm\|released\)' -prune -o -name '*.d' -type f -print 2>/dev/null)
+-include $(shell find $(sort $(BUILD) build build-san build-fuzz) -regex '.*/\(root\|deb\|rpm\|systems\|vm\|released\)' -prune -o -name '*.d' -type f -print 2>/dev/null)
