@@ -10,6 +10,7 @@ import unittest
 import pytest
 
 from tests.harness import database, new_hosts
+from tests.harness.backups import STORAGE
 from tests.harness.interrupted import LONG_S, InterruptedCase
 from tests.harness.new_hosts import COROSYNC_CONF, SECRET_FILE
 from tests.harness.stage import CALM_MS, Fault, now_ms
@@ -132,6 +133,18 @@ class Nodes(InterruptedCase, unittest.TestCase):
             self.prepare("n4")
             self.on("n1", f"pcs host auth n4 addr={address('n4')} -u hacluster <{SECRET_FILE}")
             self.assertIn("n4 has 2 MB free", self.gaussha("add", "n4", status=1))
+
+    def test_the_backups_storage_is_tried_on_a_new_node(self):
+        self.on("n1", f"mkdir {STORAGE}")
+        self.gaussha("backup", "setup", STORAGE, "--keep", "1", "--yes")
+        self.prepare("n3")
+        with self.mounted("n3", "-t tmpfs unshared", STORAGE):
+            self.assertIn(f"the trial of the backups' storage {STORAGE} on n3 has failed",
+                          self.gaussha("add", "n3", *PASSWORD, *APPLY))
+        self.expect("n1", "n2", "n3")
+        self.gaussha("backup", "off", "--yes")
+        self.gaussha("remove", "n3", *APPLY)
+        self.assert_cluster("n1", "n2")
 
     def assert_have_earlier_changes(self, *nodes):
         """openGauss does not copy archive_command to its standbys."""
