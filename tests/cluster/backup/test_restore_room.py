@@ -3,8 +3,10 @@
 point. After an interruption, another node finishes the restore by the advice of gaussha status.
 
 On a real server the table lies in a tablespace on another disk."""
+import json
 import re
 import shlex
+import time
 
 import pytest
 
@@ -62,11 +64,14 @@ class Room(Kept):
 
     def drop_table(self):
         """Returns the options that restore the time before."""
+        listed = json.loads(self.shell("n1", "gaussha backup list --json"))
+        first_s = listed["backups"][-1]["restores_from"]
+        self.lab.wait_until(lambda: time.time() >= first_s, 5, "the newest backup leads to the present", 0.05)
         self.rows += 1
         self.sql(f"insert into orders values ({self.rows})")
-        time = self.sql("select clock_timestamp()")
+        before = self.sql("select clock_timestamp()")
         self.sql("drop table orders")
-        return "--to", time, "--timeout", str(LONG_S)
+        return "--to", before, "--timeout", str(LONG_S)
 
     def interrupt(self, node, words, has_come):
         """Returns the command that gaussha status advises on another node, and the output."""
