@@ -282,3 +282,15 @@ status_lookup_would_start(const struct status_node *node, struct why *why)
 		return true;
 	return why_fail(why, "%s; %s", defect->sentence, defect->remedy);
 }
+
+bool
+status_lookup_rule_has(const struct status_rule *rule, const char *node)
+{
+	for (const struct status_group *group = rule->groups; group != NULL;
+	     group = group->next)
+		for (const struct status_member *at = group->of; at != NULL;
+		     at = at->next)
+			if (strcmp(at->name, node) == 0)
+				return true;
+	return false;
+}

@@ -123,4 +123,7 @@ const struct status_defect *status_lookup_defect(
  * again. */
 bool status_lookup_would_start(const struct status_node *node, struct why *why);
 
+/* Returns true if the node is one of the synchronous standbys in this rule. */
+bool status_lookup_rule_has(const struct status_rule *rule, const char *node);
+
 #endif

@@ -66,18 +66,6 @@ nodes_status_parse(const char *xml, size_t n,
 }
 
 static bool
-rule_has(const struct status_rule *rule, const char *node)
-{
-	for (const struct status_group *group = rule->groups; group != NULL;
-	     group = group->next)
-		for (const struct status_member *at = group->of; at != NULL;
-		     at = at->next)
-			if (strcmp(at->name, node) == 0)
-				return true;
-	return false;
-}
-
-static bool
 streams(const struct status_database *status, const char *name,
     struct awaited_state *state)
 {
@@ -110,7 +98,7 @@ is_synchronous(
 	const struct status_rule *rule = status->record.rules;
 
 	return rule != NULL && rule->next == NULL &&
-	       rule_has(rule, node->name) &&
+	       status_lookup_rule_has(rule, node->name) &&
 	       status_lookup_is_synchronous(
 		   status_lookup_primary(status), node);
 }

@@ -35,14 +35,8 @@ is_recorded(const struct status_record *record, const char *node)
 
 	while (rule != NULL && rule->next != NULL)
 		rule = rule->next;
-	for (const struct status_group *group = rule == NULL ? NULL
-							     : rule->groups;
-	     group != NULL; group = group->next)
-		for (const struct status_member *member = group->of;
-		     member != NULL; member = member->next)
-			if (strcmp(member->name, node) == 0)
-				return true;
-	return strcmp(record->primary.name, node) == 0;
+	return (rule != NULL && status_lookup_rule_has(rule, node)) ||
+	       strcmp(record->primary.name, node) == 0;
 }
 
 static void
