@@ -136,8 +136,15 @@ judge_standby(struct standby_results *standby, const struct peers *peers,
     int64_t step_ms, struct moment now)
 {
 	const struct report *report = peers_find(peers, standby->node, now);
+	const struct peer *peer = peers_get(peers, standby->node);
 	bool is_well = decide_has_wal(peers, standby->node, now);
 
+	/* The last report of a lost node is believed for as long as stalls are
+	 * tolerated, but its stream was already missing in that time. */
+	if (!is_well)
+		standby->stream.ms += standby->unheard_ms;
+	standby->unheard_ms =
+	    is_well ? moment_between_ms(peer->received_at, now) : 0;
 	note_absence(&standby->stream, !is_well, step_ms);
 	note_absence(&standby->repair,
 	    !is_well && report != NULL && report_must_be_built(report),

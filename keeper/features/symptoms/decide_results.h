@@ -53,6 +53,8 @@ bool decide_is_overdue(const struct absence *absence, int64_t limit_ms);
 struct standby_results {
 	uint32_t node;
 	struct absence stream, repair;
+	/* The age of its report, if that showed a stream at the last check. */
+	int64_t unheard_ms;
 	/*
 	 * The progress of the standby's rebuild at the last check, and the most
 	 * that any attempt has copied.

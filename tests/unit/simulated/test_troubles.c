@@ -193,7 +193,25 @@ handovers_for_one_cause_do_not_go_in_circles(void)
 	run(hang_logins_of_each_primary);
 }
 
-CHECK_CASES(a_stall_of_all_disks_stops_no_server,
+static void
+lose_standby(void)
+{
+	script_cut_power(cast.standbys[0]->bit);
+	CHECK(STAYS(
+	    judge_finding(cast.primary, FINDING_NODE_OFFLINE) == NULL, 28000));
+	world_pass(5000);
+	CHECK(judge_finding(cast.primary, FINDING_NODE_OFFLINE) != NULL);
+	node_boot_in(cast.standbys[0], 0);
+}
+
+static void
+a_long_tolerance_does_not_delay_the_finding_about_a_lost_standby(void)
+{
+	run_tolerating(10, lose_standby);
+}
+
+CHECK_CASES(a_long_tolerance_does_not_delay_the_finding_about_a_lost_standby,
+    a_stall_of_all_disks_stops_no_server,
     a_stalled_primary_hands_over_to_the_node_whose_disk_works,
     a_primary_that_alone_hangs_is_replaced_after_five_monitors,
     a_long_tolerance_is_the_least_patience,
