@@ -101,11 +101,15 @@ find_weak_filter(const struct database *database, struct findings *findings)
 		    "gaussha check   # in both regions");
 }
 
+/* If the last read succeeded, the keeper has not asked since, for example
+ * because its worker waits for this node's own server. */
 static void
-raise_silence(const struct database *database, struct findings *findings)
+find_silence(const struct database *database, struct findings *findings)
 {
 	const char *problem = database->region.read_problem.text;
 
+	if (problem[0] == '\0' && moment_is_set(database->region.received_at))
+		return;
 	findings_set_remedy(
 	    findings_raise_on(findings, FINDING_REGION_SILENT, "",
 		region_state_leads(database)
@@ -195,7 +199,7 @@ find_stances(const struct database *database, const struct region_facts *facts,
 			"%s", state->settings_problem.text),
 		    "pcs resource config");
 	else if (!facts->is_reporting)
-		raise_silence(database, findings);
+		find_silence(database, findings);
 	else if (decide_region_is_far_ahead(facts))
 		findings_set_remedy(
 		    findings_raise_on(findings, FINDING_REGION_NOT_BELIEVED, "",

@@ -799,7 +799,26 @@ a_node_that_is_off_while_separated_clusters_are_joined_keeps_a_copy(void)
 	run_one_seed(separate_and_join);
 }
 
-CHECK_CASES(the_region_that_follows_reports_that_the_other_has_no_primary,
+/* The hang begins at each second of the worker's round. */
+static void
+mute_primary(void)
+{
+	for (int i = 0; i < 5; i++) {
+		cast.primary->server.mute_until = world.now + 2000;
+		CHECK(STAYS(
+		    judge_finding(cast.primary, FINDING_REGION_SILENT) == NULL,
+		    11000));
+	}
+}
+
+static void
+a_short_hang_of_the_own_server_is_not_blamed_on_the_other_region(void)
+{
+	run_one_seed(mute_primary);
+}
+
+CHECK_CASES(a_short_hang_of_the_own_server_is_not_blamed_on_the_other_region,
+    the_region_that_follows_reports_that_the_other_has_no_primary,
     a_switch_to_a_region_that_lacks_commits_is_given_up,
     a_switch_that_one_keeper_gives_up_ends_on_all_nodes,
     a_switch_does_not_wait_for_long_for_a_leader_without_a_stream,
