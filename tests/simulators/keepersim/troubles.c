@@ -5,6 +5,7 @@
  * the same trouble.
  */
 #include "agents/opengauss/faults.h"
+#include "lib/node_set.h"
 #include "lib/text.h"
 #include "tests/simulators/keepersim/agent.h"
 
@@ -136,10 +137,17 @@ troubles_on_demotion(const struct node *node)
 			world.no_better |= other->bit;
 }
 
+/* If the primary was stopped for a better node, Pacemaker may still promote one
+ * that has recovered since. */
 void
 troubles_on_promotion(const struct node *node)
 {
-	if ((world.no_better & node->bit) != 0)
+	bool has_trouble = troubles_stall(node) || troubles_block_logins(node);
+	bool was_none_better =
+	    node_set_count(node->cluster & ~world.no_better) == 1;
+
+	if ((world.no_better & node->bit) != 0 &&
+	    (has_trouble || was_none_better))
 		judge_violation(
 		    "S10: a primary is stopped for a successor with the same trouble");
 	world.no_better = 0;
