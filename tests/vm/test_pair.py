@@ -38,7 +38,9 @@ def as_owner(guest, commands):
     guest.run("su - omm -c '" + " && ".join(commands).replace("'", "'\\''") + "'")
 
 
-class Pair(Case):
+class PairCase(Case):
+    """What the cases with two nodes share."""
+
     def both(self):
         return [self.bed.guests[node] for node in network.NODES]
 
@@ -206,6 +208,8 @@ class Pair(Case):
             self.assertEqual(guest.attempt("grep -s written synced unsynced")[1].split(), ["synced:written"])
             self.assert_clean_boot(guest)
 
+
+class Pair(PairCase):
     def test_four_commands_install_a_pair(self):
         self.create()
         self.begin()
