@@ -35,6 +35,8 @@
 #include "keeper/features/handover/incumbent.h"
 #include "keeper/features/handover/restart_in_place.h"
 #include "keeper/features/handover/stop_watch.h"
+#include "keeper/features/handover/switchover_request.h"
+#include "keeper/features/handover/wal_test.h"
 #include "keeper/features/history/cause_watch.h"
 #include "keeper/features/history/metadatabase_export.h"
 #include "keeper/features/pacemaker/node_attributes.h"
@@ -175,6 +177,8 @@ struct database {
 	struct port_watch port_watch;
 	struct commit_watch commit_watch;
 	struct stop_watch stop_watch;
+	struct wal_test wal_test;
+	struct switchover_choice switchover_choice;
 	struct node_attributes node_attributes;
 	struct agent_reload agent_reload;
 	struct monitor_watch monitor_watch;

@@ -41,13 +41,12 @@ parse_lsn_row(void *context, const char *const columns[])
 }
 
 /*
- * Commits a WAL record without effect, and does not wait for standbys. Uses
- * "set local", because other queries in this session read synchronous_commit,
- * and must see the configured value.
+ * Uses "set local", because other queries in this session read
+ * synchronous_commit, and must see the configured value.
  */
-static bool
-write_mark(struct session *session, struct moment deadline, struct lsn *ret_lsn,
-    struct why *why)
+bool
+commit_probe_mark(struct session *session, struct moment deadline,
+    struct lsn *ret_lsn, struct why *why)
 {
 	if (session_execute(session, deadline, "begin", why) &&
 	    session_execute(session, deadline,
@@ -73,10 +72,10 @@ commit_probe_write(struct session *session, struct moment deadline,
 {
 	struct lsn lsn;
 
-	if (!write_mark(session, deadline, &lsn, why))
+	if (!commit_probe_mark(session, deadline, &lsn, why))
 		return false;
 	pause_until(moment_after(moment_now(), BETWEEN_MARKS_MS), deadline);
-	return write_mark(session, deadline, ret_lsn, why);
+	return commit_probe_mark(session, deadline, ret_lsn, why);
 }
 
 static bool

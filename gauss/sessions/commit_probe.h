@@ -21,6 +21,10 @@ struct instance;
 struct session;
 struct why;
 
+/* Commits one mark on a primary. *ret_lsn is the end of its record. */
+bool commit_probe_mark(struct session *session, struct moment deadline,
+    struct lsn *ret_lsn, struct why *why);
+
 /*
  * Commits two WAL records without effect ("marks") on a primary, 100 ms apart,
  * so that a walsender that applies changed settings late has done so when it

@@ -62,7 +62,8 @@ enum request_kind {
 	/*
 	 * Moves the primary to request->node; "" selects the best standby. The
 	 * answer is DONE once the switchover has begun; it then ends by itself,
-	 * with or without success.
+	 * with or without success. Repeat the request while the answer is
+	 * WAITING: the standby must first show that it receives WAL.
 	 */
 	REQUEST_SWITCHOVER,
 	/* Promotes request->node's database even if commits may be lost. */
@@ -197,6 +198,12 @@ enum request_kind {
 	 * has the reason. With request->flag, an administrator's order to
 	 * rebuild is dropped. */
 	REQUEST_REBUILD_ERROR,
+	/*
+	 * Like REQUEST_SWITCHOVER, but the primary stays. DONE: around.primary
+	 * names the node that would take over, or is "" and answer->why has the
+	 * reason. A keeper before 0.8.0 answers REFUSED.
+	 */
+	REQUEST_SWITCHOVER_TRIAL,
 };
 
 enum answer_kind {
@@ -379,7 +386,9 @@ struct request {
 	 * The meaning depends on the kind of request. FENCE: enum
 	 * request_fence_action. TASK: enum request_task. REGISTER: if the
 	 * rebuild of this node's data is held back, the data's enum content,
-	 * else 0; CONTENT_RAN_ALONE may be added to either.
+	 * else 0; CONTENT_RAN_ALONE may be added to either. SWITCHOVER and its
+	 * trial: a random number that is the same in each repetition; a client
+	 * before 0.8.0 sends 0, and never gets WAITING.
 	 */
 	uint32_t action;
 	/*

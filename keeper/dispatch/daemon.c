@@ -130,6 +130,15 @@ static const struct module {
 
 static void handle_tick(void *context);
 
+static bool
+is_in_hurry(const struct keeper *keeper)
+{
+	DATABASES_EACH (database, keeper)
+		if (wal_test_is_running(database))
+			return true;
+	return activity_any_is_busy(keeper) || fence_is_target(keeper);
+}
+
 /*
  * Sets the timer for the next tick, if the interval that is needed now is
  * shorter than before_ms. This is needed when a message has started an
@@ -138,9 +147,7 @@ static void handle_tick(void *context);
 static void
 plan_tick(struct keeper *keeper, int64_t before_ms)
 {
-	int64_t ms = activity_any_is_busy(keeper) || fence_is_target(keeper)
-			 ? TICK_BUSY_MS
-			 : TICK_MS;
+	int64_t ms = is_in_hurry(keeper) ? TICK_BUSY_MS : TICK_MS;
 
 	if (ms >= before_ms)
 		return;

@@ -119,6 +119,7 @@ database_events_on_report(
 	promotion_run_tick(database, now);
 	if (report->node != database->self)
 		upstream_tick(database, now);
+	wal_test_tick(database, now);
 	track_primary(database, now);
 	database_events_publish(database, now);
 }
@@ -208,6 +209,7 @@ database_events_on_observation(struct database *database, struct moment now)
 	upstream_tick(database, now);
 	commit_watch_tick(database, now);
 	stop_watch_tick(database, now);
+	wal_test_tick(database, now);
 	database_report(database, now);
 }
 
@@ -225,6 +227,8 @@ database_events_on_act(struct database *database,
 		drain_run_on_answer(database, answer, now);
 	else if (answer->operation == DB_WORKER_ARCHIVE)
 		archive_handover_on_answer(database, answer);
+	else if (answer->operation == DB_WORKER_MARK)
+		wal_test_on_answer(database, answer, now);
 }
 
 static void
@@ -267,6 +271,7 @@ static void (*const ticks[])(struct database *database, struct moment now) = {
 	wal_limit_tick,
 	switchover_tick,
 	drain_run_tick,
+	wal_test_tick,
 	incumbent_tick,
 	double_primary_tick,
 	tick_electors,

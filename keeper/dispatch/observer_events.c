@@ -408,6 +408,7 @@ handle_answer(struct database *database, const struct db_worker_answer *answer,
 	case DB_WORKER_ARCHIVE:
 	case DB_WORKER_DRAIN:
 	case DB_WORKER_END_DRAIN:
+	case DB_WORKER_MARK:
 		database_events_on_act(database, answer, now);
 		break;
 	case DB_WORKER_RENEW:
@@ -550,7 +551,8 @@ request_observation(struct database *database, struct moment now)
 	 * session that it refuses.
 	 */
 	bool is_busy =
-	    activity_is_busy(database) && !observer->is_standing_down;
+	    (activity_is_busy(database) || wal_test_is_running(database)) &&
+	    !observer->is_standing_down;
 	int64_t interval = is_busy ? OBSERVE_BUSY_MS : OBSERVER_INTERVAL_MS;
 	struct db_worker_request request = { .operation = DB_WORKER_OBSERVE,
 		.since = syncrep_since(database),

@@ -123,6 +123,8 @@ add_more(const struct database *database, struct report *report)
 	report->access = database->access;
 	drain_run_report(
 	    database, keeper_now(database->keeper), &report->drain);
+	wal_test_report(
+	    database, keeper_now(database->keeper), &report->wal_test);
 	own_data_report(database, report);
 	port_watch_report(database, &report->service);
 	commit_watch_report(database, &report->service);

@@ -124,19 +124,21 @@ static void
 switch_over(const struct exchange *exchange)
 {
 	struct database *database = exchange->database;
-	const struct request *request = exchange->request;
 	struct answer *answer = exchange->answer;
-	struct moment now = exchange->now;
-	struct why why = { "" };
 
-	if (region_state_is_on(database) && !region_state_leads(database)) {
+	if (region_state_is_on(database) && !region_state_leads(database))
 		refuse(answer,
 		    "this region does not lead: see gaussha region --help");
-		return;
-	}
-	if (!switchover_request(database, request, now, &why))
-		answer->kind = ANSWER_REFUSED;
-	answer->why = why;
+	else
+		answer->kind = switchover_request(
+		    database, exchange->request, exchange->now, &answer->why);
+}
+
+static void
+try_switchover(const struct exchange *exchange)
+{
+	switchover_request_try(exchange->database, exchange->request,
+	    exchange->now, exchange->answer);
 }
 
 static void
@@ -589,6 +591,8 @@ static const struct request_handler {
 	[REQUEST_GRANT_OVER] = { give_up_grant, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_PAUSE] = { set_pause, OF_DATABASE, MEMBERS_TOO },
 	[REQUEST_SWITCHOVER] = { switch_over, OF_DATABASE, MEMBERS_TOO },
+	[REQUEST_SWITCHOVER_TRIAL] = { try_switchover, OF_DATABASE,
+	    MEMBERS_TOO },
 	[REQUEST_FORCE] = { switch_over, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_REARM] = { rearm, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_STATUS] = { reply_with_status, OF_NODE, MEMBERS_TOO },

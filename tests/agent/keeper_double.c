@@ -408,6 +408,7 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 	case REQUEST_PAUSE:
 	case REQUEST_REARM:
 	case REQUEST_SWITCHOVER:
+	case REQUEST_SWITCHOVER_TRIAL:
 	case REQUEST_FORCE:
 	case REQUEST_STATUS:
 	case REQUEST_HISTORY:

@@ -109,14 +109,30 @@ gather_facts(const struct database *database, uint32_t node, bool is_forced,
 	ret_facts->is_near = peers_is_near(&database->peers, report, now);
 }
 
-static bool
-may_switch_to(const struct database *database, uint32_t node, bool is_named,
-    bool is_forced, struct moment now, struct why *why)
+static enum wal_test_result
+test_result(const struct database *database, const struct request *request,
+    uint32_t node, struct moment now)
 {
+	return request->kind == REQUEST_FORCE || request->action == 0
+		   ? WAL_TEST_IMPOSSIBLE
+		   : wal_test_result(database, request->action, node, now);
+}
+
+/*
+ * If no test of the stream is possible, the reports alone decide, so that the
+ * role can be moved away from a primary that writes nothing any more.
+ */
+static bool
+may_switch_to(const struct database *database, const struct request *request,
+    uint32_t node, struct moment now, struct why *why)
+{
+	bool is_forced = request->kind == REQUEST_FORCE;
 	struct switchover_facts facts;
 
 	gather_facts(database, node, is_forced, now, &facts);
-	facts.world.is_wanted = is_named;
+	facts.world.is_wanted = request->node[0] != '\0';
+	facts.follows &= test_result(database, request, node, now) !=
+			 WAL_TEST_RECEIVES_NOTHING;
 	if (!decide_switchover(&facts, peers_names(&database->peers), why))
 		return false;
 	return is_forced || stop_watch_allows_switchover(database, node, now) ||
@@ -132,28 +148,71 @@ may_switch_to(const struct database *database, uint32_t node, bool is_named,
  * otherwise it is "". Returns 0 if no node is suitable.
  */
 static uint32_t
-choose_target(
-    const struct database *database, struct moment now, struct why *ret_skipped)
+choose_target(struct database *database, const struct request *request,
+    struct moment now, struct why *ret_skipped)
 {
+	struct switchover_choice *first = &database->switchover_choice;
 	struct promotion_facts world;
 	struct succession succession;
 	struct why ignored;
 
 	promotion_facts_simulate(database, 0, now, &world);
 	succession = decide_succession(&world);
-	why_set(ret_skipped, "%s", "");
-	for (unsigned i = 0; i < succession.n; i++)
-		if (may_switch_to(database, succession.ranks[i].node, false,
-			false, now, i == 0 ? ret_skipped : &ignored))
-			return succession.ranks[i].node;
-	if (succession.n > 0)
+	if (succession.n == 0) {
+		why_set(
+		    ret_skipped, "no other node has a database of this name");
+		PEERS_EACH_REPORTING (report, &database->peers, now)
+			if (!report_is_primary(report))
+				(void)may_switch_to(database, request,
+				    report->node, now, ret_skipped);
 		return 0;
-	why_set(ret_skipped, "no other node has a database of this name");
-	PEERS_EACH_REPORTING (report, &database->peers, now)
-		if (!report_is_primary(report))
-			(void)may_switch_to(database, report->node, false,
-			    false, now, ret_skipped);
+	}
+	if (request->action == 0 || request->action != first->id)
+		*first = (struct switchover_choice){ request->action,
+			succession.ranks[0].node };
+	if (may_switch_to(database, request, first->node, now, ret_skipped))
+		return first->node;
+	for (unsigned i = 0; i < succession.n; i++)
+		if (may_switch_to(database, request, succession.ranks[i].node,
+			now, &ignored))
+			return succession.ranks[i].node;
 	return 0;
+}
+
+/* Like choose_target(), but a node that the request names is the only one. */
+static uint32_t
+find_target(struct database *database, const struct request *request,
+    struct moment now, struct why *ret_why)
+{
+	const struct peer *peer = peers_named(&database->peers, request->node);
+
+	why_set(ret_why, "%s", "");
+	if (request->node[0] == '\0')
+		return choose_target(database, request, now, ret_why);
+	if (peer == NULL)
+		why_set(ret_why, "no keeper has reported a database on %s",
+		    request->node);
+	else if (may_switch_to(database, request, peer->node, now, ret_why))
+		return peer->node;
+	return 0;
+}
+
+/* Sets *ret_node and *ret_why like find_target(). Returns false while that node
+ * has not shown yet that it receives WAL. */
+static bool
+find_tested_target(struct database *database, const struct request *request,
+    struct moment now, uint32_t *ret_node, struct why *ret_why)
+{
+	*ret_node = find_target(database, request, now, ret_why);
+	if (*ret_node == 0 || test_result(database, request, *ret_node, now) !=
+				  WAL_TEST_PENDING) {
+		wal_test_end_request(database, request->action, now);
+		return true;
+	}
+	wal_test_request(database, request->action, now);
+	why_set(ret_why, "%s has not shown yet that it receives WAL",
+	    peers_name(&database->peers, *ret_node));
+	return false;
 }
 
 static bool
@@ -170,39 +229,40 @@ broadcast_switchover(
 	return database_send_switchover(database, &message);
 }
 
-bool
+enum answer_kind
 switchover_request(struct database *database, const struct request *request,
     struct moment now, struct why *why)
 {
-	bool is_forced = request->kind == REQUEST_FORCE;
-	struct why skipped = { "" };
 	uint32_t node;
 
-	if (request->node[0] == '\0') {
-		node = choose_target(database, now, &skipped);
-		if (node == 0)
-			return why_fail(why, "%s", skipped.text);
-	} else {
-		const struct peer *peer =
-		    peers_named(&database->peers, request->node);
+	if (!find_tested_target(database, request, now, &node, why))
+		return ANSWER_WAITING;
+	if (node == 0)
+		return ANSWER_REFUSED;
+	if (!broadcast_switchover(database, node,
+		request->kind == REQUEST_FORCE, request->cause)) {
+		why_set(why,
+		    "cannot notify the other keepers: corosync is not running");
+		return ANSWER_REFUSED;
+	}
+	if (why->text[0] == '\0')
+		why_set(why, "%s is to be the primary",
+		    peers_name(&database->peers, node));
+	else
+		why_set(why, "%s is to be the primary, because %s",
+		    peers_name(&database->peers, node), why->text);
+	return ANSWER_DONE;
+}
 
-		if (peer == NULL)
-			return why_fail(why,
-			    "no keeper has reported a database on %s",
-			    request->node);
-		node = peer->node;
-		if (!may_switch_to(database, node, true, is_forced, now, why))
-			return false;
-	}
-	if (broadcast_switchover(database, node, is_forced, request->cause)) {
-		if (skipped.text[0] == '\0')
-			why_set(why, "%s is to be the primary",
-			    peers_name(&database->peers, node));
-		else
-			why_set(why, "%s is to be the primary, because %s",
-			    peers_name(&database->peers, node), skipped.text);
-		return true;
-	}
-	return why_fail(
-	    why, "cannot notify the other keepers: corosync is not running");
+void
+switchover_request_try(struct database *database, const struct request *request,
+    struct moment now, struct answer *answer)
+{
+	uint32_t node;
+
+	if (!find_tested_target(database, request, now, &node, &answer->why))
+		answer->kind = ANSWER_WAITING;
+	else if (node != 0)
+		TEXT_COPY(
+		    answer->around.primary, peers_name(&database->peers, node));
 }

@@ -10,12 +10,12 @@
 #include <stdint.h>
 
 #include "gauss/defect.h"
+#include "keeper/api/request.h"
 #include "keeper/core/promotion/decide_promotion.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 
 struct database;
-struct request;
 
 /*
  * Would a planned switchover to this node succeed?
@@ -48,11 +48,26 @@ bool decide_switchover(const struct switchover_facts *facts,
     const char *(*name)(uint32_t node), struct why *ret_why);
 
 /*
- * Checks a REQUEST_SWITCHOVER or REQUEST_FORCE, and sends it to all keepers.
- * request->node is a name, or "" to choose the best standby. Returns false with
- * the reason if the request is refused.
+ * The successor when a request without a node's name first arrived. It remains
+ * the first choice while the request is repeated, so that the answer can say
+ * why it was skipped.
  */
-bool switchover_request(struct database *database,
+struct switchover_choice {
+	uint32_t id; /* of the request */
+	uint32_t node;
+};
+
+/*
+ * Checks a REQUEST_SWITCHOVER or REQUEST_FORCE, and sends it to all keepers.
+ * request->node is a name, or "" to choose the best standby. Returns
+ * ANSWER_WAITING until that standby has shown that it receives WAL. *why is
+ * always set.
+ */
+enum answer_kind switchover_request(struct database *database,
     const struct request *request, struct moment now, struct why *why);
+
+/* Answers REQUEST_SWITCHOVER_TRIAL, by the same checks. */
+void switchover_request_try(struct database *database,
+    const struct request *request, struct moment now, struct answer *answer);
 
 #endif

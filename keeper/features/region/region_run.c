@@ -564,7 +564,7 @@ take_over(struct database *database, const struct request *request,
 	forced = *request;
 	forced.kind = REQUEST_FORCE;
 	strcpy(forced.node, leader->name);
-	return switchover_request(database, &forced, now, why);
+	return switchover_request(database, &forced, now, why) == ANSWER_DONE;
 }
 
 bool

@@ -243,6 +243,21 @@ peers_get(const struct peers *peers, uint32_t node)
 	return NULL;
 }
 
+int
+peers_member_index(const struct peers *peers, uint32_t node)
+{
+	int index = 0;
+
+	for (unsigned i = 0; i < peers->npeers; i++) {
+		if (!peers->peer[i].is_member)
+			continue;
+		if (peers->peer[i].node == node)
+			return index;
+		index++;
+	}
+	return -1;
+}
+
 const struct peer *
 peers_named(const struct peers *peers, const char *name)
 {

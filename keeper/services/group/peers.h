@@ -117,6 +117,12 @@ const char *peers_presence_text(enum peers_presence presence);
 const struct report *peers_primary(
     const struct peers *peers, struct moment now);
 
+/*
+ * Returns the node's place among the members of the group, by ascending id, or
+ * -1 if it is no member. All keepers of a group get the same result.
+ */
+int peers_member_index(const struct peers *peers, uint32_t node);
+
 /* Returns true if a primary commits although its keeper cannot query it. */
 bool peers_have_locked_primary(const struct peers *peers, struct moment now);
 

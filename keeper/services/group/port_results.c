@@ -13,16 +13,9 @@ _Static_assert(32 / STATE_BITS >= PARTITION_NODES_MAX, "all nodes fit");
 static int
 shift_of(const struct peers *peers, uint32_t node)
 {
-	int shift = 0;
+	int index = peers_member_index(peers, node);
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		if (!peers->peer[i].is_member)
-			continue;
-		if (peers->peer[i].node == node)
-			return shift;
-		shift += STATE_BITS;
-	}
-	return -1;
+	return index < 0 ? -1 : index * STATE_BITS;
 }
 
 uint32_t

@@ -160,6 +160,23 @@ struct report_drain {
 	uint32_t ntransactions, wanted_term;
 };
 
+/* The values are sent to other nodes, so they must not change. */
+enum wal_test_step {
+	WAL_TEST_STEP_RUNS,
+	WAL_TEST_STEP_OVER,
+	WAL_TEST_STEP_FAILED, /* the primary has not written the mark */
+};
+
+/* A test of which standbys receive WAL: wal_test.h. */
+struct report_wal_test {
+	bool is_supported;
+	uint32_t wanted; /* the id of the test that this keeper requests */
+	/* Of a primary: the test that it runs, and its result so far. */
+	uint32_t id;
+	unsigned step;      /* enum wal_test_step */
+	uint32_t receivers; /* a bit for each peers_member_index() */
+};
+
 /*
  * Signs that logins, commits or streaming do not work, and their possible
  * cause. All fields are zero while all is well.
@@ -345,6 +362,7 @@ struct report {
 	/* The node from which this standby is about to be rebuilt. */
 	uint32_t wanted_source;
 	struct rebuild_error rebuild_error;
+	struct report_wal_test wal_test;
 };
 
 /*

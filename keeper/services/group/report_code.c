@@ -234,6 +234,11 @@ static const struct field last_fields[] = {
 	{ "rebuild_errors", NUMBER(rebuild_error.number, 1),
 	    .is_optional = true },
 	{ "rebuild_error", TEXT(rebuild_error.text), .is_optional = true },
+	{ NULL, FLAG(wal_test.is_supported), .is_optional = true },
+	{ NULL, NUMBER(wal_test.wanted, 4), .is_optional = true },
+	{ NULL, NUMBER(wal_test.id, 4), .is_optional = true },
+	{ NULL, NUMBER(wal_test.step, 1), .is_optional = true },
+	{ NULL, NUMBER(wal_test.receivers, 4), .is_optional = true },
 };
 
 /*

@@ -59,6 +59,8 @@ find_operation(enum db_worker_operation kind)
 		return operation_region_post;
 	case DB_WORKER_REGION_READ:
 		return operation_region_read;
+	case DB_WORKER_MARK:
+		return operation_mark;
 	}
 	/* An unknown operation: the keeper is of a later GaussHA version. */
 	_exit(1);

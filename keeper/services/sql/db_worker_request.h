@@ -98,6 +98,8 @@ enum db_worker_operation {
 	DB_WORKER_REGION_ADMIT,
 	DB_WORKER_REGION_POST,
 	DB_WORKER_REGION_READ,
+	/* Writes one mark to a primary's WAL, for answer->mark. */
+	DB_WORKER_MARK,
 };
 
 struct db_worker_request {
@@ -233,7 +235,8 @@ struct db_worker_answer {
 	union {
 		/*
 		 * For DB_WORKER_NAME with request->prove: the position of WAL
-		 * that was written after the reload (decide_sync_names.h).
+		 * that was written after the reload (decide_sync_names.h). For
+		 * DB_WORKER_MARK: the end of the mark.
 		 */
 		struct lsn mark;
 		/* A standby's replay position; since 0.7.0. */

@@ -46,7 +46,8 @@ operation operation_find, operation_observe, operation_refuse, operation_follow,
     operation_readdress, operation_archive, operation_limit_wal,
     operation_drop_slot, operation_read_only_drain,
     operation_read_only_end_drain, operation_lift_cascade,
-    operation_region_admit, operation_region_post, operation_region_read;
+    operation_region_admit, operation_region_post, operation_region_read,
+    operation_mark;
 
 /* Opens a session if there is none, or if the last one is broken. On failure
  * sets *ret_failure and the reason. */

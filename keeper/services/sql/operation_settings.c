@@ -122,6 +122,18 @@ prove_names(struct operation_context *context, struct moment deadline,
 		   context->session, deadline, &answer->since, &answer->why);
 }
 
+bool
+operation_mark(struct operation_context *context,
+    const struct db_worker_request *request, struct db_worker_answer *answer)
+{
+	enum session_failure failure;
+
+	return operation_connect(
+		   context, request->deadline, &failure, &answer->why) &&
+	       commit_probe_mark(context->session, request->deadline,
+		   &answer->mark, &answer->why);
+}
+
 /*
  * Returns true if the previous request has already set
  * synchronous_standby_names to this value.

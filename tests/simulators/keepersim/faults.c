@@ -29,13 +29,27 @@ tolerated_ms(void)
 	    100, (int64_t)world.config.tolerance_s * 1000 - 100);
 }
 
+/* As long as gaussha switchover repeats its request. */
+#define SWITCHOVER_WAIT_MS 15000
+
 bool
 faults_command(
     struct node *node, struct request *request, struct answer *ret_answer)
 {
+	const bool is_switchover = request->kind == REQUEST_SWITCHOVER ||
+				   request->kind == REQUEST_SWITCHOVER_TRIAL;
+	const int64_t end = world.now + SWITCHOVER_WAIT_MS;
+
 	strcpy(request->database, DATABASE);
-	return node_request(node, request, ret_answer) &&
-	       ret_answer->kind == ANSWER_DONE;
+	if (is_switchover)
+		request->action = (uint32_t)world_between(1, INT32_MAX);
+	while (node_request(node, request, ret_answer)) {
+		if (!is_switchover || ret_answer->kind != ANSWER_WAITING ||
+		    world.now >= end || world.violation != NULL)
+			return ret_answer->kind == ANSWER_DONE;
+		world_pass(STEP_MS);
+	}
+	return false;
 }
 
 bool

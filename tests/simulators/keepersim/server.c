@@ -250,7 +250,7 @@ static void
 step_primary(struct node *node)
 {
 	struct server *server = &node->server;
-	uint64_t end = server->wal.end += RECORD_BYTES;
+	uint64_t end = server->wal.end += server->is_idle ? 0 : RECORD_BYTES;
 
 	for (unsigned i = 0; i < server->ngroups; i++) {
 		uint64_t confirmed = confirmed_by(node, server->groups[i].k,

@@ -217,6 +217,10 @@ operate_on_server(struct node *node, const struct db_worker_request *request,
 		return set_names(node, request, answer);
 	} else if (request->operation == DB_WORKER_RAISE_TERM && !is_standby) {
 		server_promote(node, request->term);
+	} else if (request->operation == DB_WORKER_MARK) {
+		if (is_standby)
+			return false;
+		answer->mark.bytes = ++server->wal.end;
 	} else if (request->operation == DB_WORKER_LIFT_CASCADE && is_standby) {
 		server->role = ROLE_STANDBY;
 	} else {
@@ -433,7 +437,7 @@ sim_port_probe_start(struct port_probe *probe, const char *from UNUSED,
 
 	*probe = (struct port_probe){ .result = PORT_OPEN };
 	if (!node_reaches(here, other) || other->server.pid == 0 ||
-	    (other->closes_port && port != CLIENT_PORT))
+	    ((other->closes_port || here->fails_probes) && port != CLIENT_PORT))
 		probe->result = PORT_CLOSED;
 	else if (is_long && (here->loses_long || other->loses_long))
 		probe->result = PORT_LOSES_LONG;

@@ -113,6 +113,7 @@ struct server {
 	int64_t received_at, connects_at;
 	int64_t lags_until; /* it receives nothing, though its stream is up */
 	int64_t mute_until; /* it answers no query */
+	bool is_idle;       /* no client writes on it */
 	bool is_frozen;     /* it writes no WAL either */
 	/* Until slow_until, it replays only so many bytes at each step. */
 	uint64_t replay_step;
@@ -280,6 +281,8 @@ struct node {
 	bool keeps_gateway;    /* otherwise only side 0 has it */
 	/* A filter at its replication port, in scripted histories. */
 	bool closes_port, loses_long;
+	/* Its probes of replication ports fail, but its stream stays open. */
+	bool fails_probes;
 	bool has_address;
 	struct file disk[FILES_MAX], run[FILES_MAX];
 	int64_t disk_hangs_until, disk_fails_until;

@@ -79,6 +79,124 @@ an_open_stream_without_wal_makes_no_successor(void)
 }
 
 static void
+become_idle(void)
+{
+	CHECK(AWAIT(is_successor(cast.standbys[0], cast.standbys[1])));
+	cast.primary->server.is_idle = true;
+	world_pass(REPORTED_MS);
+}
+
+/* The request goes to a standby's keeper, which must ask the primary's. */
+static struct answer
+answer_to(enum request_kind kind, const char *to)
+{
+	struct request request = { .kind = kind };
+	struct answer answer;
+
+	TEXT_COPY(request.node, to);
+	(void)faults_command(cast.standbys[1], &request, &answer);
+	return answer;
+}
+
+static void
+switch_while_idle(void)
+{
+	int64_t begun;
+
+	become_idle();
+	CHECK_STR(answer_to(REQUEST_SWITCHOVER_TRIAL, "").around.primary,
+	    cast.standbys[0]->name);
+	CHECK(STAYS(judge_primary() == cast.primary, REPORTED_MS));
+	begun = world.now;
+	CHECK_EQ(answer_to(REQUEST_SWITCHOVER, "").kind, ANSWER_DONE);
+	CHECK_LE(world.now - begun, 250);
+	CHECK(AWAIT(script_serves(cast.standbys[0])));
+	cast.primary->server.is_idle = false;
+}
+
+static void
+the_test_of_a_healthy_stream_takes_a_moment(void)
+{
+	run(switch_while_idle);
+}
+
+static enum request_kind idle_request;
+
+static void
+name_a_cut_standby_while_idle(void)
+{
+	struct node *cut = cast.standbys[0];
+	struct answer answer;
+
+	become_idle();
+	cut->server.lags_until = NEVER;
+	answer = answer_to(idle_request, cut->name);
+	CHECK_EQ(answer.kind,
+	    idle_request == REQUEST_SWITCHOVER ? ANSWER_REFUSED : ANSWER_DONE);
+	CHECK_HAS(answer.why.text, "does not stream from the primary");
+	CHECK_STR(answer.around.primary, "");
+	CHECK(STAYS(script_primary_lives(), REPORTED_MS));
+	cut->server.lags_until = 0;
+	cast.primary->server.is_idle = false;
+}
+
+static void
+a_switchover_and_its_trial_refuse_a_cut_standby_of_an_idle_primary(void)
+{
+	idle_request = REQUEST_SWITCHOVER;
+	run(name_a_cut_standby_while_idle);
+	idle_request = REQUEST_SWITCHOVER_TRIAL;
+	run(name_a_cut_standby_while_idle);
+}
+
+static void
+switch_beside_a_cut_standby_while_idle(void)
+{
+	struct node *cut = cast.standbys[0], *other = cast.standbys[1];
+	struct why expected;
+
+	become_idle();
+	cut->server.lags_until = NEVER;
+	why_set(&expected,
+	    "%s is to be the primary, because %s does not stream", other->name,
+	    cut->name);
+	CHECK_HAS(answer_to(REQUEST_SWITCHOVER, "").why.text, expected.text);
+	CHECK(AWAIT(script_serves(other)));
+	cut->server.lags_until = 0;
+	cast.primary->server.is_idle = false;
+}
+
+static void
+an_idle_primary_hands_over_to_the_standby_that_gets_its_wal(void)
+{
+	run(switch_beside_a_cut_standby_while_idle);
+}
+
+static void
+filter_the_port_while_idle(void)
+{
+	struct node *cut = cast.standbys[0], *other = cast.standbys[1];
+	uint64_t end;
+
+	become_idle();
+	end = cast.primary->server.wal.end;
+	CHECK(STAYS(cast.primary->server.wal.end == end, 15000));
+	cut->fails_probes = true;
+	CHECK(STAYS(is_successor(cut, other), 20000));
+	cut->server.lags_until = NEVER;
+	CHECK(!STAYS(!is_successor(other, cut), 12000));
+	cut->fails_probes = false;
+	cut->server.lags_until = 0;
+	cast.primary->server.is_idle = false;
+}
+
+static void
+a_failed_probe_makes_an_idle_primary_test_the_stream(void)
+{
+	run(filter_the_port_while_idle);
+}
+
+static void
 crash_before_the_successor_has_the_last_wal(void)
 {
 	struct node *announced = cast.standbys[0], *other = cast.standbys[1];
@@ -102,6 +220,10 @@ the_history_says_why_another_node_was_promoted(void)
 	run(crash_before_the_successor_has_the_last_wal);
 }
 
-CHECK_CASES(the_history_says_why_another_node_was_promoted,
+CHECK_CASES(the_test_of_a_healthy_stream_takes_a_moment,
+    a_switchover_and_its_trial_refuse_a_cut_standby_of_an_idle_primary,
+    an_idle_primary_hands_over_to_the_standby_that_gets_its_wal,
+    a_failed_probe_makes_an_idle_primary_test_the_stream,
+    the_history_says_why_another_node_was_promoted,
     one_of_two_equal_standbys_has_the_highest_score,
     an_open_stream_without_wal_makes_no_successor)

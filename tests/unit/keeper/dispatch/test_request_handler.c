@@ -207,24 +207,26 @@ is_allowed(uid_t uid, uint32_t kind)
 static void
 every_kind_of_request_has_a_handler(void)
 {
-	for (uint32_t kind = 0; kind <= REQUEST_REBUILD_ERROR + 1; kind++) {
+	for (uint32_t kind = 0; kind <= REQUEST_SWITCHOVER_TRIAL + 1; kind++) {
 		begin();
 		ask((enum request_kind)kind, "db");
 		CHECK_EQ(strstr(answer.why.text,
 			     "does not know this request") == NULL,
-		    kind >= REQUEST_REGISTER && kind <= REQUEST_REBUILD_ERROR);
+		    kind >= REQUEST_REGISTER &&
+			kind <= REQUEST_SWITCHOVER_TRIAL);
 	}
 }
 
 static void
 requests_are_allowed_by_the_callers_group(void)
 {
-	for (uint32_t kind = 0; kind <= REQUEST_REBUILD_ERROR + 1; kind++) {
+	for (uint32_t kind = 0; kind <= REQUEST_SWITCHOVER_TRIAL + 1; kind++) {
 		CHECK(is_allowed(0, kind));
 		CHECK_EQ(is_allowed(MEMBER, kind),
 		    kind == REQUEST_STATUS || kind == REQUEST_HISTORY ||
-			kind == REQUEST_SWITCHOVER || kind == REQUEST_PAUSE ||
-			kind == REQUEST_DRAIN);
+			kind == REQUEST_SWITCHOVER ||
+			kind == REQUEST_SWITCHOVER_TRIAL ||
+			kind == REQUEST_PAUSE || kind == REQUEST_DRAIN);
 	}
 }
 
