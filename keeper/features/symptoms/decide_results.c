@@ -32,8 +32,12 @@ decide_is_overdue(const struct absence *absence, int64_t limit_ms)
 static void
 note_absence(struct absence *absence, bool is_missing, int64_t step_ms)
 {
-	if (is_missing && absence->is_now)
+	if (is_missing && absence->is_now) {
 		absence->ms += step_ms;
+		absence->last_ms += step_ms;
+	} else if (!is_missing) {
+		absence->last_ms = 0;
+	}
 	absence->is_now = is_missing;
 	absence->present_ms = is_missing ? 0 : absence->present_ms + step_ms;
 	if (absence->present_ms >= RESULT_STEADY_MS)
@@ -152,7 +156,7 @@ judge_standby(struct standby_results *standby, const struct peers *peers,
 	if (is_well)
 		standby->most_kb = 0;
 	else if (report != NULL && has_repair_advanced(standby, report))
-		standby->repair.ms = 0;
+		standby->repair.ms = standby->repair.last_ms = 0;
 }
 
 static void
@@ -170,7 +174,7 @@ judge_primary(
 	if (primary == NULL || lsn_cmp(archive->from, results->archived) == 0)
 		return;
 	results->archived = archive->from;
-	results->archive.ms = 0;
+	results->archive.ms = results->archive.last_ms = 0;
 }
 
 void

@@ -43,6 +43,7 @@ struct absence {
 	/* Total time missing since the result was last present for
 	 * RESULT_STEADY_MS. */
 	int64_t ms;
+	int64_t last_ms;    /* the part of that since it was last present */
 	int64_t present_ms; /* since it was last missing */
 };
 

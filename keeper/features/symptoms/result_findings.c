@@ -8,9 +8,10 @@
 #include "keeper/api/findings.h"
 #include "keeper/keeper.h"
 #include "keeper/services/group/port_results.h"
+#include "lib/text.h"
 
 struct duration {
-	char text[24];
+	char text[80];
 };
 
 static struct duration
@@ -24,6 +25,19 @@ duration_of(int64_t ms)
 	else
 		snprintf(duration.text, sizeof(duration.text),
 		    "%" PRId64 " min", ms / 60000);
+	return duration;
+}
+
+/* Describes the present outage. Adds the earlier ones only if the finding is
+ * due because of them. */
+static struct duration
+outage_of(const struct absence *absence, int64_t limit_ms)
+{
+	struct duration duration = duration_of(absence->last_ms);
+
+	if (absence->last_ms < limit_ms)
+		TEXT_APPEND(duration.text, " (%.24s with earlier outages)",
+		    duration_of(absence->ms).text);
 	return duration;
 }
 
@@ -110,6 +124,21 @@ describe_stream(const struct report *report, struct why *ret_cause)
 		why_set(ret_cause, "its server runs, but has no stream");
 }
 
+/* A server that answers would itself report that it needs a rebuild. Otherwise
+ * a copy, which needs the same link, does not help. */
+static void
+advise_on_stream(const struct report *report, struct why *ret_remedy)
+{
+	if (report->answered)
+		why_set(ret_remedy,
+		    "read the server's log on %s, and check the firewalls and the MTU on its way to the primary",
+		    report->name);
+	else
+		why_set(ret_remedy,
+		    "read the server's log on %s; if its data is damaged, gaussha rebuild %s replaces it",
+		    report->name, report->name);
+}
+
 static void
 explain_standby(const struct peers *peers, const struct report *report,
     struct moment now, struct why *ret_cause, struct why *ret_remedy)
@@ -134,9 +163,7 @@ explain_standby(const struct peers *peers, const struct report *report,
 	} else {
 		describe_stream(report, ret_cause);
 		add_log_line(report, LOG_SUBJECT_STREAM, ret_cause);
-		why_set(ret_remedy,
-		    "read the server's log on %s; gaussha rebuild %s replaces its data",
-		    report->name, report->name);
+		advise_on_stream(report, ret_remedy);
 	}
 }
 
@@ -153,7 +180,7 @@ find_absent_standby(const struct database *database,
 	findings_set_remedy(
 	    findings_raise_on(findings, FINDING_NODE_OFFLINE, name,
 		"%s has not streamed for %s: it is offline, or its keeper does not respond",
-		name, duration_of(standby->stream.ms).text),
+		name, outage_of(&standby->stream, RESULT_MS).text),
 	    "on %s: pcs cluster start; systemctl status gausshad", name);
 }
 
@@ -162,7 +189,7 @@ find_on_standby(const struct database *database,
     const struct standby_results *standby, const struct report *report,
     struct moment now, struct findings *findings)
 {
-	struct duration lasted = duration_of(standby->stream.ms);
+	struct duration lasted = outage_of(&standby->stream, RESULT_MS);
 	const char *name = report->name;
 	struct why cause, remedy;
 	struct finding *finding;
@@ -171,7 +198,8 @@ find_on_standby(const struct database *database,
 	if (decide_is_overdue(&standby->repair, RESULT_REPAIR_MS)) {
 		finding = findings_raise_on(findings, FINDING_REPAIR_STUCK,
 		    name, "the rebuild of %s has not advanced for %s: %s", name,
-		    duration_of(standby->repair.ms).text, cause.text);
+		    outage_of(&standby->repair, RESULT_REPAIR_MS).text,
+		    cause.text);
 	} else if (report->building && report->held == CONTENT_UNSEEN &&
 		   report->symptoms.note.obstacle[0] == '\0') {
 		finding = findings_raise_on(findings, FINDING_STANDBY_REBUILDS,
@@ -255,7 +283,7 @@ find_failing_logins(const struct absence *logins, const struct report *primary,
 	findings_set_remedy(
 	    findings_raise_on(findings, FINDING_LOGINS_FAIL, primary->name,
 		"new clients have not been able to log in on %s for %s: %s",
-		primary->name, duration_of(logins->ms).text, cause.text),
+		primary->name, outage_of(logins, RESULT_MS).text, cause.text),
 	    "%s", remedy.text);
 }
 
@@ -269,7 +297,7 @@ find_slow_commits(const struct absence *commits, const struct report *primary,
 	findings_set_remedy(
 	    findings_raise_on(findings, FINDING_COMMITS_SLOW, primary->name,
 		"commits on %s have been slow for %s: the synchronous standbys need at least %.1f s to confirm one",
-		primary->name, duration_of(commits->ms).text,
+		primary->name, outage_of(commits, RESULT_COMMIT_MS).text,
 		(double)primary->symptoms.commit_ms / 1000),
 	    "check the disks and the load of the synchronous standbys, and the links to them for delay and loss");
 }

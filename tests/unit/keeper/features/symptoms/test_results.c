@@ -100,7 +100,9 @@ short_streams_between_crashes_do_not_reset_the_clock(void)
 		standby.running = false;
 		(void)after_s(10);
 	}
-	CHECK_HAS(after_s(0), "its server does not run");
+	CHECK_HAS(after_s(0),
+	    "for 9 s (36 s with earlier outages): its server does not run");
+	CHECK_HAS(after_s(21), "has not streamed for 30 s: ");
 	standby.running = true;
 	(void)after_s(15);
 	standby.running = false;
@@ -115,6 +117,22 @@ an_open_stream_must_bring_the_primarys_wal(void)
 	CHECK_HAS(after_s(31), "its stream is open, but brings no WAL");
 	standby.lsn.bytes = 50;
 	CHECK_STR(after_s(1), "");
+}
+
+static void
+a_rebuild_is_not_advised_for_a_server_that_only_lacks_wal(void)
+{
+	CHECK_STR(after_s(10), "");
+	primary.lsn.bytes = 100;
+	for (int i = 0; i < 2; i++) {
+		standby.receiving = i == 0;
+		CHECK_HAS(after_s(31), "standby_no_stream");
+		CHECK_HAS(findings.list[0].remedy, "check the firewalls");
+		CHECK(strstr(findings.list[0].remedy, "rebuild") == NULL);
+	}
+	standby.running = standby.answered = false;
+	CHECK_HAS(after_s(1), "its server does not run");
+	CHECK_HAS(findings.list[0].remedy, "gaussha rebuild n2");
 }
 
 static void
@@ -264,6 +282,7 @@ CHECK_CASES_WITH(set_up, tear_down,
     a_standby_without_a_stream_is_a_fault_after_30_s_whatever_the_cause,
     short_streams_between_crashes_do_not_reset_the_clock,
     an_open_stream_must_bring_the_primarys_wal,
+    a_rebuild_is_not_advised_for_a_server_that_only_lacks_wal,
     only_the_first_new_stream_gets_time_for_its_wal,
     time_without_a_primary_is_not_held_against_a_standby,
     a_node_that_only_votes_is_no_standby, the_wait_for_a_dump_is_named,
