@@ -214,7 +214,7 @@ drained_switchover_run(const struct selection *selection,
 	bool ok;
 
 	/* Do not stop writes for a switchover that would be refused. */
-	if (primary_move_target(selection, arguments->to, why) == NULL)
+	if (primary_move_try(selection, arguments->to, why) == NULL)
 		return false;
 	wait.begun = wait.seen_at = moment_now();
 	interrupt_advise(
@@ -233,8 +233,7 @@ drained_switchover_run(const struct selection *selection,
 static bool
 dry_run(const struct selection *selection, const char *to, struct why *why)
 {
-	const struct status_node *next =
-	    primary_move_target(selection, to, why);
+	const struct status_node *next = primary_move_try(selection, to, why);
 	const struct status_node *primary =
 	    status_lookup_primary(selection->database);
 	const char *differences, *remedies;

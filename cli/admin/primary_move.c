@@ -3,6 +3,7 @@
 
 #include <stddef.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "cli/admin/move_progress.h"
 #include "cli/admin/pooler.h"
@@ -39,16 +40,57 @@ print_reply(const char *reply)
 		output_line(stdout, reply);
 }
 
+/* How long a request is repeated while the keepers test the standby's stream,
+ * and at which interval. */
+#define TEST_MS      15000
+#define TEST_POLL_MS 10
+
+struct repeated_request {
+	struct request request;
+	struct answer answer;
+};
+
+static enum driver_verdict
+poll_answer(void *context, struct why *why)
+{
+	struct repeated_request *asked = context;
+
+	if (!inquiry_ask(&asked->request, &asked->answer, why))
+		return DRIVER_REFUSE;
+	*why = asked->answer.why;
+	return asked->answer.kind == ANSWER_WAITING ? DRIVER_WAIT : DRIVER_DONE;
+}
+
+/* Returns the keeper's final answer, whose sentence is also in *why. Returns
+ * NULL and sets *why if there is none. */
+static const struct answer *
+ask_keeper(const struct selection *selection, enum request_kind kind,
+    const char *node, const char *what, struct why *why)
+{
+	static struct repeated_request asked;
+	struct request *request = &asked.request;
+	enum driver_verdict verdict;
+
+	if (!selection_request(selection, kind, node, request, why))
+		return NULL;
+	inquiry_describe_caller(what, request->cause, sizeof(request->cause));
+	request->action =
+	    (uint32_t)moment_now().ms << 16 | (getpid() & 0xffff) | 1;
+	progress_begin("waiting for the standby to show that it receives WAL");
+	verdict =
+	    driver_repeat(poll_answer, &asked, TEST_POLL_MS, TEST_MS, why);
+	progress_end();
+	return verdict == DRIVER_DONE ? &asked.answer : NULL;
+}
+
 static bool
 request_primary(const struct selection *selection, enum request_kind kind,
     const char *node, const char *what, struct why *why)
 {
-	static struct request request;
+	const struct answer *answer =
+	    ask_keeper(selection, kind, node, what, why);
 
-	if (!selection_request(selection, kind, node, &request, why))
-		return false;
-	inquiry_describe_caller(what, request.cause, sizeof(request.cause));
-	if (!inquiry_send(&request, why))
+	if (answer == NULL || answer->kind != ANSWER_DONE)
 		return false;
 	print_reply(why->text);
 	(void)fflush(stdout);
@@ -185,6 +227,18 @@ is_free_to_move(
 	    left.text, leftover->what);
 }
 
+/* The checks that a switchover must pass before the keepers are asked. */
+static bool
+may_request(const struct selection *selection, const char *to, struct why *why)
+{
+	if (!primary_move_makes_sense(selection, to, why))
+		return false;
+	if (selection->database->record.held)
+		return why_fail(
+		    why, "promotions are paused: run gaussha resume first");
+	return is_free_to_move(selection, to, why);
+}
+
 /*
  * Returns the requested node, or the best standby if the argument "to" is "".
  */
@@ -216,13 +270,7 @@ check_next(const struct selection *selection, const char *to,
 {
 	const struct status_node *next = find_next(selection, to);
 
-	if (!primary_move_makes_sense(selection, to, why))
-		return NULL;
-	if (selection->database->record.held) {
-		why_set(why, "promotions are paused: run gaussha resume first");
-		return NULL;
-	}
-	if (!is_free_to_move(selection, to, why))
+	if (!may_request(selection, to, why))
 		return NULL;
 	if (next != NULL && (next->objection[0] == '\0' ||
 				(restarts_first && has_only_old_limits(next))))
@@ -240,6 +288,26 @@ primary_move_target(
     const struct selection *selection, const char *to, struct why *why)
 {
 	return check_next(selection, to, false, why);
+}
+
+const struct status_node *
+primary_move_try(
+    const struct selection *selection, const char *to, struct why *why)
+{
+	const struct answer *answer;
+
+	if (!may_request(selection, to, why))
+		return NULL;
+	answer = ask_keeper(
+	    selection, REQUEST_SWITCHOVER_TRIAL, to, "switchover", why);
+	if (answer == NULL)
+		return NULL;
+	if (answer->kind != ANSWER_DONE) /* a keeper before 0.8.0 */
+		return primary_move_target(selection, to, why);
+	return answer->around.primary[0] == '\0'
+		   ? NULL
+		   : status_lookup_node(
+			 selection->database, answer->around.primary);
 }
 
 bool
@@ -289,7 +357,7 @@ switch_behind_pooler(const struct selection *selection,
 	 * Do not pause the poolers' clients for a switchover that would be
 	 * refused.
 	 */
-	if (primary_move_target(selection, arguments->to, why) == NULL ||
+	if (primary_move_try(selection, arguments->to, why) == NULL ||
 	    !pooler_pause(arguments, selection->name, why))
 		return false;
 	ok = request_in_same_term(selection, arguments->to, what, why) &&
@@ -310,8 +378,7 @@ primary_move_switchover(const struct selection *selection,
 
 	if (arguments->npoolers > 0)
 		return switch_behind_pooler(selection, arguments, what, why);
-	return primary_move_makes_sense(selection, to, why) &&
-	       is_free_to_move(selection, to, why) &&
+	return may_request(selection, to, why) &&
 	       primary_move_run(selection, REQUEST_SWITCHOVER, to, what,
 		   arguments->timeout_s, why);
 }

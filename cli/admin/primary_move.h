@@ -42,6 +42,14 @@ bool primary_move_switchover(const struct selection *selection,
 const struct status_node *primary_move_target(
     const struct selection *selection, const char *to, struct why *why);
 
+/*
+ * Like primary_move_target(), but the keepers make all checks of a real
+ * switchover, including the test of the standby's stream. So the node and the
+ * reason are those that the switchover would have.
+ */
+const struct status_node *primary_move_try(
+    const struct selection *selection, const char *to, struct why *why);
+
 /* Returns true if a later switchover would find a successor.  restarts_first
  * means that the standbys are restarted before it. */
 bool primary_move_is_possible(const struct selection *selection, const char *to,

@@ -42,12 +42,19 @@ inquiry_name_node(const char *node, struct request *request, struct why *why)
 }
 
 bool
+inquiry_ask(
+    const struct request *request, struct answer *ret_answer, struct why *why)
+{
+	return client_ask(request, moment_after(moment_now(), ANSWER_MS),
+		   ret_answer, text, sizeof(text), why) == CLIENT_ANSWERED;
+}
+
+bool
 inquiry_send(const struct request *request, struct why *why)
 {
 	struct answer answer;
 
-	if (client_ask(request, moment_after(moment_now(), ANSWER_MS), &answer,
-		text, sizeof(text), why) != CLIENT_ANSWERED)
+	if (!inquiry_ask(request, &answer, why))
 		return false;
 	*why = answer.why;
 	if (answer.kind == ANSWER_DONE)

@@ -22,6 +22,10 @@ struct why;
  */
 bool inquiry_send(const struct request *request, struct why *why);
 
+/* Like inquiry_send(), but returns true for any answer, also a refusal. */
+bool inquiry_ask(
+    const struct request *request, struct answer *ret_answer, struct why *why);
+
 /*
  * Fetches the keeper's status or history. kind is REQUEST_STATUS or
  * REQUEST_HISTORY, and database is "" for all databases. *ret_text is the

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* gaussha switchover, promote --force, quorum confirm and accept, interrupted
  * at every step beside a simulated keeper and Pacemaker. */
+#include "cli/admin/primary_move.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
 #include "cli/check/check_cluster.h"
 #include "cli/check/check_facts.h"
 #include "cli/cluster/cib.h"
 #include "cli/cluster/inquiry.h"
+#include "cli/cluster/selection.h"
 #include "cli/follow.h"
 #include "cli/subcommand.h"
 #include "keeper/api/client.h"
@@ -51,8 +53,35 @@ inquiry_status(
 bool
 inquiry_send(const struct request *request, struct why *why)
 {
-	if (request->kind == REQUEST_DRAIN)
-		return set(&host->is_draining, request->deadline_ms > 0);
+	(void)why;
+	return request->kind != REQUEST_DRAIN ||
+	       set(&host->is_draining, request->deadline_ms > 0);
+}
+
+static enum answer_kind trial_kind = ANSWER_DONE;
+static const char *veto = "";
+
+/* Like the keeper, it lets each new request for a switchover wait once. */
+bool
+inquiry_ask(
+    const struct request *request, struct answer *ret_answer, struct why *why)
+{
+	static bool has_waited;
+
+	*ret_answer = (struct answer){ .kind = ANSWER_WAITING };
+	has_waited = request->kind != REQUEST_FORCE && !has_waited;
+	CHECK_NE(request->action, 0);
+	if (has_waited)
+		return true;
+	why_set(&ret_answer->why, "%s", veto);
+	if (request->kind == REQUEST_SWITCHOVER_TRIAL) {
+		ret_answer->kind = trial_kind;
+		strcpy(ret_answer->around.primary, veto[0] == '\0' ? "n2" : "");
+		return true;
+	}
+	ret_answer->kind = veto[0] == '\0' ? ANSWER_DONE : ANSWER_REFUSED;
+	if (ret_answer->kind == ANSWER_REFUSED)
+		return true;
 	if (!walk_point(why))
 		return false;
 	CHECK_EQ(request->kind,
@@ -62,7 +91,7 @@ inquiry_send(const struct request *request, struct why *why)
 	host->primary = 2;
 	host->npromotions++;
 	host->is_draining = false;
-	why_set(why, "the request is accepted");
+	why_set(&ret_answer->why, "the request is accepted");
 	return true;
 }
 
@@ -182,6 +211,25 @@ a_switchover_that_waits_leaves_the_writes_on(void)
 }
 
 static void
+a_dry_run_has_the_reason_of_the_switchover(void)
+{
+	struct selection selection;
+	struct why tried, real;
+
+	host = &cluster;
+	cluster.primary = 1;
+	veto = "n2 does not stream from the primary";
+	CHECK(selection_open("db", &selection, &tried));
+	CHECK(primary_move_try(&selection, "n2", &tried) == NULL);
+	CHECK(!primary_move_switchover(
+	    &selection, &arguments, "switchover", &real));
+	CHECK(IS_STR(tried.text, veto) && IS_STR(real.text, veto));
+	trial_kind = ANSWER_REFUSED; /* an older keeper: the status decides */
+	CHECK(primary_move_try(&selection, "n2", &tried) != NULL);
+	selection_close(&selection);
+}
+
+static void
 a_forced_promotion_happens_once(void)
 {
 	command = command_promote;
@@ -214,6 +262,7 @@ findings_are_accepted_and_shown_again(void)
 }
 
 CHECK_CASES(a_switchover_happens_once,
+    a_dry_run_has_the_reason_of_the_switchover,
     a_switchover_that_waits_leaves_the_writes_on,
     a_forced_promotion_happens_once, a_node_is_confirmed_as_off,
     findings_are_accepted_and_shown_again)
