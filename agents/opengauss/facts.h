@@ -257,6 +257,9 @@ struct agent_facts {
 	 * be stopped (decide_stop.h).
 	 */
 	bool keeps_primary;
+	/* The keeper waits for the check of an ordered rebuild:
+	 * standby_task_awaits_check(). */
+	bool awaits_check;
 	/*
 	 * If a build would copy from the region's leader, the node that streams
 	 * from the other region, a hash that identifies that node; otherwise 0.

@@ -393,6 +393,7 @@ keeper_register(const struct agent_observer *observer,
 	if (facts->is_registered) {
 		facts->around = answer.around;
 		facts->keeps_primary = answer.keeps_primary != 0;
+		facts->awaits_check = answer.awaits_check != 0;
 		facts->keeper_problem = answer.why;
 		if (answer.why.text[0] == '\0')
 			check_params(observer->params, &facts->keeper_problem);
@@ -506,6 +507,18 @@ keeper_report_rebuild_error(const struct agent_observer *observer,
 	TEXT_COPY(request.database, observer->resource);
 	(void)request_extend(
 	    &request, REQUEST_TAG_ERROR, error->text, strlen(error->text));
+	(void)client_ask(&request, moment_after(moment_now(), KEEPER_MS),
+	    &answer, NULL, 0, &why);
+}
+
+void
+keeper_report_rebuild_check(const struct agent_observer *observer)
+{
+	struct request request = { .kind = REQUEST_REBUILD_CHECKED };
+	struct answer answer;
+	struct why why;
+
+	TEXT_COPY(request.database, observer->resource);
 	(void)client_ask(&request, moment_after(moment_now(), KEEPER_MS),
 	    &answer, NULL, 0, &why);
 }

@@ -142,4 +142,7 @@ enum answer_kind keeper_describe_source(const struct agent_observer *observer,
 void keeper_report_rebuild_error(const struct agent_observer *observer,
     const struct why *error, bool ends_order);
 
+/* Reports to the keeper that the ordered rebuild can succeed. */
+void keeper_report_rebuild_check(const struct agent_observer *observer);
+
 #endif

@@ -583,6 +583,8 @@ answer_order(
 	enum copy_verdict verdict = decide_repair_copy(facts);
 	struct why why;
 
+	if (verdict == COPY_PERMITTED && facts->awaits_check)
+		keeper_report_rebuild_check(observer);
 	if (verdict == COPY_PERMITTED ||
 	    !(decide_repair_is_ordered(facts) || facts->memory.is_ordered))
 		return;

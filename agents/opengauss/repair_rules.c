@@ -287,6 +287,18 @@ is_rebuild_permitted(const struct agent_facts *facts)
 }
 
 /*
+ * Returns true if a synchronous standby's ordered rebuild has not passed
+ * decide_copy() yet. The keepers replace the standby only after that.
+ */
+static bool
+is_order_unchecked(const struct agent_facts *facts)
+{
+	return facts->awaits_check && decide_repair_is_ordered(facts) &&
+	       facts->build != BUILD_RUNNING &&
+	       decide_repair_obstacle(facts) == OBSTACLE_COUNTED_ON;
+}
+
+/*
  * Returns true if the data is damaged, and a copy from another node may replace
  * it. Without a primary there is no source, so the start fails instead of
  * waiting: Pacemaker promotes no node while a start runs. A cascade standby in
@@ -353,6 +365,8 @@ decide_repair_event(enum repair_event event, const struct agent_facts *facts)
 		return is_data_startable(facts);
 	case REPAIR_ON_MANUAL_COPY:
 		return facts->build == BUILD_RUNNING && memory->rebuilding;
+	case REPAIR_ON_UNCHECKED_ORDER:
+		return is_order_unchecked(facts);
 	case REPAIR_ON_PERMIT:
 		return is_rebuild_permitted(facts);
 	case REPAIR_ON_NO_PERMIT:
@@ -362,6 +376,7 @@ decide_repair_event(enum repair_event event, const struct agent_facts *facts)
 		       decide_repair_obstacle(facts) >= OBSTACLE_POLICY_KEEPS;
 	case REPAIR_ON_FAILED_CHECK:
 		return facts->inspection.has_failed ||
+		       is_order_unchecked(facts) ||
 		       decide_repair_obstacle(facts) == OBSTACLE_COPY;
 	case REPAIR_ON_GATE_KEEP:
 		return ask_overwrite_gate(facts) == OVERWRITE_KEEP;

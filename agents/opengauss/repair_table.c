@@ -43,6 +43,8 @@ static const struct repair_transition repair_transitions[] = {
 	{ REPAIR_WAITING, REPAIR_ON_HOLD, REPAIR_REFUSED, REPAIR_DO_NOTHING },
 	{ REPAIR_WAITING, REPAIR_ON_PERMIT, REPAIR_CHECKING,
 	    REPAIR_DO_INSPECT },
+	{ REPAIR_WAITING, REPAIR_ON_UNCHECKED_ORDER, REPAIR_CHECKING,
+	    REPAIR_DO_INSPECT },
 
 	{ REPAIR_CHECKING, REPAIR_ON_HOLD, REPAIR_REFUSED, REPAIR_DO_NOTHING },
 	{ REPAIR_CHECKING, REPAIR_ON_FAILED_CHECK, REPAIR_REFUSED,
@@ -313,6 +315,8 @@ repair_event_text(enum repair_event event)
 		return "the data may start";
 	case REPAIR_ON_MANUAL_COPY:
 		return "a copy runs already";
+	case REPAIR_ON_UNCHECKED_ORDER:
+		return "the order must be checked";
 	case REPAIR_ON_PERMIT:
 		return "the rebuild is permitted";
 	case REPAIR_ON_NO_PERMIT:

@@ -198,6 +198,9 @@ enum request_kind {
 	 * has the reason. With request->flag, an administrator's order to
 	 * rebuild is dropped. */
 	REQUEST_REBUILD_ERROR,
+	/* The agent has found that the ordered rebuild can succeed, so the
+	 * standby may now leave the synchronous ones. */
+	REQUEST_REBUILD_CHECKED,
 	/*
 	 * Like REQUEST_SWITCHOVER, but the primary stays. DONE: around.primary
 	 * names the node that would take over, or is "" and answer->why has the
@@ -387,7 +390,7 @@ struct request {
 	 * request_fence_action. TASK: enum request_task. REGISTER: if the
 	 * rebuild of this node's data is held back, the data's enum content,
 	 * else 0; CONTENT_RAN_ALONE may be added to either. SWITCHOVER and its
-	 * trial: a random number that is the same in each repetition; a client
+	 * trial: a new number that is the same in each repetition; a client
 	 * before 0.8.0 sends 0, and never gets WAITING.
 	 */
 	uint32_t action;
@@ -563,7 +566,10 @@ struct answer {
 	uint32_t ntext; /* length of the text that follows: STATUS, HISTORY */
 	/* REGISTER: the monitor must not report a failure although the primary
 	 * does not answer. A keeper before 0.8.0 sends 0. */
-	uint32_t keeps_primary;
+	uint16_t keeps_primary;
+	/* REGISTER: the ordered rebuild waits for REQUEST_REBUILD_CHECKED. A
+	 * keeper before 0.8.0 sends 0. */
+	uint16_t awaits_check;
 };
 
 /*

@@ -175,8 +175,10 @@ own_report_make(const struct database *database, struct report *report)
 	/* Report a requested rebuild before it begins, because the primary must
 	 * first choose other synchronous standbys; see standby_of() and
 	 * can_acknowledge(). */
-	report->wants_build = of->wants_build || database->standby_task.kind ==
-						     REQUEST_TASK_REBUILD;
+	report->wants_build =
+	    of->wants_build ||
+	    (database->standby_task.kind == REQUEST_TASK_REBUILD &&
+		!standby_task_awaits_check(database));
 	report->reach =
 	    qdevice_state_reach(&keeper->qdevice_state, keeper_now(keeper));
 	report->leased = node_lease_is_held(keeper, keeper_now(keeper));

@@ -297,6 +297,7 @@ registration_accept(struct database *database, const struct request *request,
 	database->own_data.ran_alone |=
 	    (request->action & CONTENT_RAN_ALONE) != 0;
 	own_data_tick(database, now);
+	answer->awaits_check = standby_task_awaits_check(database);
 	answer->keeps_primary =
 	    stop_watch_on_registration(database, request, now);
 	registration_surroundings(database, now, &answer->around);

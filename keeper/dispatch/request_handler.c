@@ -317,6 +317,12 @@ note_rebuild_error(const struct exchange *exchange)
 }
 
 static void
+note_rebuild_check(const struct exchange *exchange)
+{
+	standby_task_note_check(exchange->database, exchange->now);
+}
+
+static void
 reply_about_failover(const struct exchange *exchange)
 {
 	if (!start_retry_delays_failover(exchange->database, exchange->now))
@@ -610,6 +616,8 @@ static const struct request_handler {
 	[REQUEST_TASK_CLAIM] = { claim_task, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_SOURCE] = { reply_with_source, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_REBUILD_ERROR] = { note_rebuild_error, OF_DATABASE,
+	    ROOT_ONLY },
+	[REQUEST_REBUILD_CHECKED] = { note_rebuild_check, OF_DATABASE,
 	    ROOT_ONLY },
 	[REQUEST_NEW_PEER] = { readdress_peer, OF_DATABASE, ROOT_ONLY },
 	[REQUEST_SERVER] = { reply_with_server, OF_NODE, ROOT_ONLY },

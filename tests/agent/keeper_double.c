@@ -407,6 +407,7 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 		break;
 	case REQUEST_PAUSE:
 	case REQUEST_REARM:
+	case REQUEST_REBUILD_CHECKED:
 	case REQUEST_SWITCHOVER:
 	case REQUEST_SWITCHOVER_TRIAL:
 	case REQUEST_FORCE:

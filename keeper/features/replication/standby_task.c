@@ -206,7 +206,9 @@ wake_repairer(struct database *database, struct moment now)
 {
 	const struct keeper *keeper = database->keeper;
 
-	if (database->own.building || !report_must_be_built(&database->own) ||
+	if (database->own.building ||
+	    !(report_must_be_built(&database->own) ||
+		standby_task_awaits_check(database)) ||
 	    moment_is_recent(database->standby_task.woken_at, WAKE_MS, now))
 		return;
 	database->standby_task.woken_at = now;
@@ -270,13 +272,35 @@ is_in_any_rule(const struct database *database)
  * synchronous standby: until the primary has chosen another one, and that one
  * has received the earlier commits too.
  */
+static bool
+is_held_back(const struct database *database)
+{
+	return database->standby_task.kind == REQUEST_TASK_REBUILD &&
+	       is_in_any_rule(database) && !report_is_stranded(&database->own);
+}
+
+/* An agent before 0.8.0, which sends no results of its monitors, makes no such
+ * check. */
+bool
+standby_task_awaits_check(const struct database *database)
+{
+	return is_held_back(database) && !database->standby_task.is_checked &&
+	       moment_is_set(database->stop_watch.monitored_at);
+}
+
+void
+standby_task_note_check(struct database *database, struct moment now)
+{
+	database->standby_task.is_checked = true;
+	database_report(database, now);
+}
+
 void
 standby_task_fill_answer(
     const struct database *database, struct answer_surroundings *around)
 {
 	around->task = (uint8_t)database->standby_task.kind;
-	if (around->task != REQUEST_TASK_REBUILD || !is_in_any_rule(database) ||
-	    report_is_stranded(&database->own))
+	if (!is_held_back(database))
 		return;
 	around->may_build = false;
 	why_set(&around->build_veto,

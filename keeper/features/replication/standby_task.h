@@ -63,6 +63,7 @@ bool decide_standby_task(
 struct standby_task {
 	enum request_task kind;
 	uint32_t source; /* source of a rebuild; 0: the primary */
+	bool is_checked; /* the agent has found that the copy can succeed */
 	struct moment until;
 	struct moment woken_at; /* the last repairer_file_wake() */
 };
@@ -83,6 +84,16 @@ void standby_task_on_message(struct database *database,
  */
 void standby_task_fill_answer(
     const struct database *database, struct answer_surroundings *around);
+
+/*
+ * Returns true while an ordered rebuild of this synchronous standby waits for
+ * the agent's check of the source and the room. The standby stays synchronous
+ * meanwhile, because that check may refuse the order.
+ */
+bool standby_task_awaits_check(const struct database *database);
+
+/* Answers REQUEST_REBUILD_CHECKED. */
+void standby_task_note_check(struct database *database, struct moment now);
 
 /* Called when the agent begins the task; removes the request. Sets ret_source
  * to the source of a rebuild as an option for gs_ctl, or to "" for the

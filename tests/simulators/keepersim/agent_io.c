@@ -112,6 +112,7 @@ agent_register(struct node *node, struct agent_facts *facts)
 	if (facts->is_registered) {
 		facts->around = resource->answer.around;
 		facts->keeps_primary = resource->answer.keeps_primary != 0;
+		facts->awaits_check = resource->answer.awaits_check != 0;
 		memory->score_withdrawn = false;
 	} else if ((facts->answers ? facts->server.role : memory->last_role) !=
 		   ROLE_PRIMARY) {

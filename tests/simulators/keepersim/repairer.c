@@ -60,6 +60,15 @@ begin_copy(struct node *node, const struct agent_facts *facts)
 	return true;
 }
 
+static void
+answer_order(struct node *node, const struct agent_facts *facts)
+{
+	if (decide_repair_copy(facts) != COPY_PERMITTED)
+		(void)agent_ask(node, REQUEST_REBUILD_ERROR, true);
+	else if (facts->awaits_check)
+		(void)agent_ask(node, REQUEST_REBUILD_CHECKED, false);
+}
+
 static bool
 act(struct node *node, enum repair_action action, struct agent_facts *facts)
 {
@@ -72,11 +81,12 @@ act(struct node *node, enum repair_action action, struct agent_facts *facts)
 		inspection->is_done = true;
 		inspection->term = facts->around.primary_term;
 		inspection->task = facts->around.task;
-		/* The model has no files: every source is sound, and fits. */
+		/* The model has no files: every source is sound. */
 		inspection->copy =
 		    (struct copy_facts){ .source.files.data.mb = 1,
 			    .needed_mb = 1,
-			    .free_mb = 1000 };
+			    .free_mb = node->copy.lacks_room ? 0 : 1000 };
+		answer_order(node, facts);
 		inspection->is_empty = node->server.is_half_built;
 		inspection->has_failed = host_is_fenced(node);
 		break;

@@ -138,7 +138,8 @@ struct copy {
 	unsigned kb, list_kb, total_kb; /* it writes after list_kb */
 
 	/* Faults. */
-	bool hangs; /* the present or next copy stands still */
+	bool hangs;      /* the present or next copy stands still */
+	bool lacks_room; /* decide_copy() refuses it */
 	int64_t slow_until, fails_until;
 
 	/* For the judge. */

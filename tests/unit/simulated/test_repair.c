@@ -92,6 +92,38 @@ a_copy_begins_again_from_the_new_primary(void)
 	run_on_three_nodes(cut_sources_power);
 }
 
+static bool
+is_synchronous(const struct node *node)
+{
+	return (cast.primary->server.groups[0].nodes & node->bit) != 0;
+}
+
+static void
+order_a_copy_without_room(void)
+{
+	struct node *standby = cast.standbys[0];
+	const struct standby_task *task =
+	    &standby->keeper.databases.all[0].standby_task;
+
+	CHECK(
+	    AWAIT(is_synchronous(standby) && is_synchronous(cast.standbys[1])));
+	world_pass(10000); /* for a monitor */
+	standby->copy.lacks_room = true;
+	CHECK(faults_order_rebuild(standby));
+	CHECK(STAYS(is_synchronous(standby) && !copy_runs(standby), 10000));
+	CHECK_EQ(task->kind, REQUEST_TASK_NONE);
+	standby->copy.lacks_room = false;
+	CHECK(faults_order_rebuild(standby));
+	CHECK(!STAYS(!copy_runs(standby), 5000));
+	CHECK(!is_synchronous(standby));
+}
+
+static void
+a_standby_stays_synchronous_if_its_rebuild_is_refused(void)
+{
+	run_on_three_nodes(order_a_copy_without_room);
+}
+
 static void
 kill_copies(void)
 {
@@ -437,6 +469,7 @@ damaged_data_waits_for_an_order_only_if_its_loss_is_unreported(void)
 CHECK_CASES(damaged_data_waits_for_an_order_only_if_its_loss_is_unreported,
     a_standby_delays_no_takeover_that_it_cannot_judge,
     a_lost_score_is_set_again_although_the_server_never_answers,
+    a_standby_stays_synchronous_if_its_rebuild_is_refused,
     a_standby_delays_no_switchover,
     a_standby_delays_no_failover_from_an_overruled_primary,
     a_restarted_primary_lets_its_only_standby_be_repaired,
