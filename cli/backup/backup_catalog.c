@@ -298,6 +298,7 @@ read_backup(const char *directory, const char *id, struct backup *ret_backup)
 	ssize_t n;
 
 	snprintf(path, sizeof(path), "%s/%.8s", directory, id);
+	small_file_refresh(path);
 	n = small_file_read(path, "backup.control", text, sizeof(text));
 	backup_control_parse(id, n < 0 ? "" : text, ret_backup);
 	ret_backup->is_blank = n == 0;

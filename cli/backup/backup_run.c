@@ -405,7 +405,8 @@ take_lock(const struct backup_run *run, enum backup_lock lock, bool waits,
  * Call this if another process has a lock on the storage, with the last attempt
  * that the CIB records. Returns true and sets *why if the node of that attempt
  * is offline and has never finished it. That node still holds the lock, because
- * NFS 3 keeps a dead node's lock until the node has booted again.
+ * NFS 4 keeps a dead node's lock until its lease ends, and NFS 3 until the node
+ * has booted again.
  */
 static bool
 is_lock_lost(const struct backup_run *run, const char *node, int64_t ended_s,
@@ -416,7 +417,7 @@ is_lock_lost(const struct backup_run *run, const char *node, int64_t ended_s,
 	    (ended_s != 0 && strstr(failure, BACKUP_LOCK_FILE) == NULL))
 		return false;
 	why_set(why,
-	    "%s is offline but still has its lock: boot it, or if it is dead, delete the file " BACKUP_LOCK_FILE
+	    "%s is offline but still has its lock: wait 2 min, boot it, or if it is dead, delete the file " BACKUP_LOCK_FILE
 	    " in %s",
 	    node, run->storage.place.backups);
 	return true;
@@ -700,6 +701,7 @@ has_proof_work(const struct backup_facts *facts)
  * Returns true if the storage is usable and nothing is due, as in most runs of
  * the backup timer. To be cheap, it does not run pg_controldata: like
  * gaussha-archive, it trusts the system identifier in archive_command.
+ * is_owner() has no deadline, so the storage is checked before it.
  */
 static bool
 is_idle(struct backup_run *run)
@@ -709,14 +711,14 @@ is_idle(struct backup_run *run)
 
 	if (!backup_storage_read_archiving(
 		&run->storage, &archiving, &problem) ||
-	    !archiving.is_here || archiving.identifier == 0 ||
-	    !is_owner(run, &problem))
+	    !archiving.is_here || archiving.identifier == 0)
 		return false;
 	run->storage.identifier = archiving.identifier;
 	if (!decide_backup_reads_catalog(&run->facts))
-		return backup_storage_check(&run->storage, &problem);
-	return observe_catalog(run, &problem) && !has_work(&run->facts) &&
-	       !has_proof_work(&run->facts);
+		return backup_storage_check(&run->storage, &problem) &&
+		       is_owner(run, &problem);
+	return observe_catalog(run, &problem) && is_owner(run, &problem) &&
+	       !has_work(&run->facts) && !has_proof_work(&run->facts);
 }
 
 /*

@@ -25,11 +25,10 @@
 
 #define DEFAULT_MINUTE (2 * 60)
 /*
- * The name of gs_probackup's instance, and the cron file, that the manual of
- * GaussHA 0.6.0 told administrators to create.
+ * The name of gs_probackup's instance that the manual of GaussHA 0.6.0 told
+ * administrators to create.
  */
 #define FORMER_INSTANCE "db"
-#define FORMER_CRON     "/etc/cron.d/gaussha-backup"
 
 #define PART_S     240
 #define ARCHIVE_MS 180000
@@ -95,7 +94,7 @@ show(const struct backup_storage *storage, struct json *json, struct why *why)
 	    &(struct part_data){ .has_data = true,
 		.archives = archiving.is_as_set_up,
 		.has_dest = archiving.has_dest,
-		.has_cron = access(FORMER_CRON, F_OK) == 0,
+		.has_cron = access(BACKUP_FORMER_CRON, F_OK) == 0,
 		.zone_s = zone_s(),
 		.knows_timeout = true,
 		.bars_backups = session_is_barred(&storage->owner,
@@ -389,6 +388,8 @@ observe(void *state, struct why *why)
 	int found;
 
 	if (!backup_run_observe_node(&setup->run, why) ||
+	    !backup_storage_responds(&setup->run.storage.owner,
+		setup->wanted.directory, BACKUP_STORAGE_MS, why) ||
 	    !check_directory(setup->wanted.directory, why))
 		return false;
 	found = backup_config_query(setup->run.database, config, why);
@@ -603,7 +604,7 @@ describe(void *state, const struct driver_attempt *attempt,
 		    problem.text);
 	if (setup->with_cron[0] != '\0')
 		language_line(stdout,
-		    "%s still has " FORMER_CRON
+		    "%s still has " BACKUP_FORMER_CRON
 		    ": delete it on every node, or two backups are made each day.",
 		    setup->with_cron);
 	language_line(stdout,

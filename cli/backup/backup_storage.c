@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/random.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "cli/backup/decide_backup.h"
@@ -33,7 +34,6 @@
 #define DISCARDED  ".gaussha-deleted-"
 #define PATH_SIZE  (BACKUP_PATH_MAX + NAME_MAX + 2)
 #define PROGRAM_MS 60000
-#define CHECK_MS   30000
 #define WAL_DIGITS (WAL_ARCHIVE_NAME_MAX - 1)
 
 static bool
@@ -267,6 +267,43 @@ backup_storage_prepare(const struct backup_storage *storage, struct why *why)
 }
 
 /*
+ * Makes a request that reaches the server of a network file system. NFS answers
+ * stat() and access() from its cache for up to a minute, but never statvfs().
+ */
+static void
+reach_server(const char *path)
+{
+	char existing[PATH_MAX], *slash;
+	struct statvfs fs;
+
+	TEXT_COPY(existing, path);
+	while (statvfs(existing, &fs) != 0 &&
+	       (slash = strrchr(existing, '/')) != NULL)
+		*slash = '\0';
+}
+
+static void
+reach_as_owner(const struct instance *owner, const void *path,
+    struct moment deadline, void *ret_has_replied)
+{
+	(void)owner, (void)deadline;
+	reach_server(path);
+	*(bool *)ret_has_replied = true;
+}
+
+bool
+backup_storage_responds(const struct instance *owner, const char *path,
+    int64_t timeout_ms, struct why *why)
+{
+	bool has_replied;
+
+	return owner_call(owner, reach_as_owner, path,
+		   moment_after(moment_now(), timeout_ms), &has_replied,
+		   sizeof(has_replied)) ||
+	       why_fail(why, "%s does not respond", path);
+}
+
+/*
  * Checks the storage as the database's owner. Sets *ret_why to the problem, and
  * leaves it empty if the storage is usable.
  */
@@ -280,6 +317,8 @@ check_as_owner(const struct instance *owner, const void *argument,
 	char path[PATH_SIZE], name[64];
 
 	(void)deadline;
+	for (size_t i = 0; i < 2; i++)
+		reach_server(directories[i]);
 	snprintf(path, sizeof(path), "%s/%s", storage->place.archive,
 	    mark_name(storage, name));
 	if (access(path, F_OK) != 0 && errno == ENOENT) {
@@ -302,7 +341,7 @@ backup_storage_check(const struct backup_storage *storage, struct why *why)
 	struct why problem;
 
 	if (!owner_call(&storage->owner, check_as_owner, storage,
-		moment_after(moment_now(), CHECK_MS), &problem,
+		moment_after(moment_now(), BACKUP_STORAGE_MS), &problem,
 		sizeof(problem)))
 		return why_fail(
 		    why, "%s does not respond", storage->place.archive);

@@ -85,6 +85,17 @@ bool backup_storage_read_mark(const struct backup_storage *storage,
 bool backup_storage_prepare(
     const struct backup_storage *storage, struct why *why);
 
+/* How long a command waits for the storage to respond. */
+#define BACKUP_STORAGE_MS 30000
+
+/*
+ * Returns true if the file system of the path responds in time; the path may be
+ * missing. Call it before other accesses: on a hard NFS mount they would wait
+ * until the server is back, and only a fatal signal would end that wait.
+ */
+bool backup_storage_responds(const struct instance *owner, const char *path,
+    int64_t timeout_ms, struct why *why);
+
 /* Returns true if the storage responds, is this database's, and is writable. */
 bool backup_storage_check(
     const struct backup_storage *storage, struct why *why);

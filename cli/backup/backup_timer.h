@@ -14,6 +14,8 @@ struct cib;
 struct why;
 
 #define BACKUP_TIMER "gaussha-backup.timer"
+/* The job that the manual of GaussHA 0.6.0 told administrators to create. */
+#define BACKUP_FORMER_CRON "/etc/cron.d/gaussha-backup"
 
 bool backup_timer_start(struct why *why);
 

@@ -10,6 +10,7 @@
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_unpack.h"
 #include "cli/terminal/progress.h"
+#include "gauss/files/small_file.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
 #include "gauss/wal/wal_files.h"
@@ -161,6 +162,21 @@ const struct envelope_command restore_last_wal_command = {
 	.serve = serve_last_wal,
 };
 
+/*
+ * An earlier recovery has looked for the file that the primary has archived
+ * now, and NFS may still remember that it was missing.
+ */
+static void
+refresh_archive(const struct restore *restore)
+{
+	struct owner_euid saved;
+
+	if (!owner_euid_switch(&restore->present, &saved))
+		return;
+	small_file_refresh(restore->source.place.archive);
+	owner_euid_restore(&saved);
+}
+
 bool
 restore_last_wal_archive(const struct restore *restore, struct why *why)
 {
@@ -184,6 +200,7 @@ restore_last_wal_archive(const struct restore *restore, struct why *why)
 	progress_end();
 	if (!ok)
 		return why_fail(why, "%s: %.400s", node->name, node->why.text);
+	refresh_archive(restore);
 	reply = node->data;
 	return request.mark[0] == '\0' || (reply != NULL && reply->is_marked) ||
 	       why_fail(why,

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/backup/backup_storage.h"
 #include "cli/backup/decide_span.h"
 #include "cli/restore/restore_observe.h"
 #include "cli/restore/restore_time.h"
@@ -63,6 +64,13 @@ find_instance(const struct restore *restore, struct backup_place *place)
 }
 
 static bool
+responds(const struct restore *restore, const char *path, struct why *why)
+{
+	return backup_storage_responds(
+	    &restore->present, path, BACKUP_STORAGE_MS, why);
+}
+
+static bool
 set_archive(struct backup_place *place, const char *archive, struct why *why)
 {
 	return snprintf(place->archive, BACKUP_PATH_MAX, "%s", archive) <
@@ -94,6 +102,8 @@ find_named_place(const struct restore *restore, const char *directory,
 	struct backup_place beside = { 0 };
 	char archive[PATH_MAX];
 
+	if (!responds(restore, directory, why))
+		return false;
 	backup_place_of(directory, "", place);
 	if (!find_instance(restore, place)) {
 		TEXT_COPY(place->catalog, directory);
@@ -128,8 +138,10 @@ find_place(
 	if (found > 0)
 		backup_place_of(config.directory, config.instance, place);
 	if (found != 0)
-		return found > 0;
+		return found > 0 && responds(restore, place->catalog, why);
 	if (find_own_archive(restore, archive)) {
+		if (!responds(restore, archive, why))
+			return false;
 		place_beside(archive, place);
 		if (find_instance(restore, place))
 			return set_archive(place, archive, why);

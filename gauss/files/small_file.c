@@ -34,8 +34,8 @@ small_file_open(const char *path, int flags)
 	return fd < 0 ? -errno : fd;
 }
 
-int
-small_file_open_regular(const char *directory, const char *name)
+static int
+open_regular(const char *directory, const char *name)
 {
 	char path[PATH_MAX], found[32];
 	struct stat st;
@@ -56,6 +56,18 @@ small_file_open_regular(const char *directory, const char *name)
 		fd = small_file_open(found, O_RDONLY);
 	close(path_fd);
 	return fd;
+}
+
+/*
+ * On NFS the name may lead to a file that another host has just replaced. The
+ * kernel would look the name up again, but the path in /proc does not have it.
+ */
+int
+small_file_open_regular(const char *directory, const char *name)
+{
+	int fd = open_regular(directory, name);
+
+	return fd == -ESTALE ? open_regular(directory, name) : fd;
 }
 
 static ssize_t
@@ -170,6 +182,15 @@ open_directory(const char *directory)
 	int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
 	return fd < 0 ? -errno : fd;
+}
+
+void
+small_file_refresh(const char *directory)
+{
+	int fd = open_directory(directory);
+
+	if (fd >= 0)
+		close(fd);
 }
 
 static int

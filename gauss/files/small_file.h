@@ -24,6 +24,13 @@ int small_file_open(const char *path, int flags);
 int small_file_open_regular(const char *directory, const char *name);
 
 /*
+ * Call this before reading files that another host may have created or replaced
+ * in the directory. NFS looks their names up in its cache for up to a minute,
+ * unless the directory is opened.
+ */
+void small_file_refresh(const char *directory);
+
+/*
  * Reads directory/name into buf, NUL-terminated. Returns the length without the
  * NUL, or -errno: -EFBIG if the file does not fit, -EINVAL if it is not a
  * regular file, -EWOULDBLOCK as small_file_open(). buf is undefined after a

@@ -213,11 +213,13 @@ bool
 storage_claim_read(
     const char *archive, struct storage_claim *ret_claim, struct why *why)
 {
-	int fd = small_file_open_regular(archive, STORAGE_CLAIM_FILE);
 	char text[STORAGE_PERMIT_TEXT_MAX] = "";
-	int error = fd < 0 ? -fd : 0;
 	struct stat st = { 0 };
+	int fd, error;
 
+	small_file_refresh(archive);
+	fd = small_file_open_regular(archive, STORAGE_CLAIM_FILE);
+	error = fd < 0 ? -fd : 0;
 	memset(ret_claim, 0, sizeof(*ret_claim));
 	if (fd >= 0) {
 		if (fstat(fd, &st) != 0 || read(fd, text, sizeof(text) - 1) < 0)
