@@ -23,6 +23,9 @@
 
 #define TOLERANCE_MIN_S 2
 #define TOLERANCE_MAX_S 120
+/* The defaults of a new cluster. */
+#define TOLERANCE_HARDWARE_S 2
+#define TOLERANCE_VIRTUAL_S  5
 
 /* The values for corosync.conf. */
 struct tolerance_timers {

@@ -390,6 +390,15 @@ account_is_member(const char *user, const char *group)
 	return entry != NULL && has_member(entry, user);
 }
 
+bool
+account_lacks_status_group(const char *user)
+{
+	gid_t gid;
+
+	return account_find_group(ACCOUNT_STATUS_GROUP, &gid) &&
+	       !account_is_member(user, ACCOUNT_STATUS_GROUP);
+}
+
 static void
 add_local_groups(
     const struct group_membership *of, struct account_groups *groups)

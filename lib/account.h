@@ -68,6 +68,10 @@ bool account_find_group(const char *name, gid_t *ret_gid);
  * waits for the name service without a limit. */
 bool account_is_member(const char *user, const char *group);
 
+/* Returns true if ACCOUNT_STATUS_GROUP exists, and does not list the user.  It
+ * waits as account_is_member() does. */
+bool account_lacks_status_group(const char *user);
+
 /* Finds all groups of the user; gid is the first in the result. */
 void account_find_groups(
     const char *user, gid_t gid, struct account_groups *ret_groups);

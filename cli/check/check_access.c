@@ -11,6 +11,8 @@
 #include "cli/items.h"
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/replication_access.h"
+#include "lib/account.h"
+#include "lib/shell_words.h"
 #include "lib/text.h"
 
 static bool
@@ -197,6 +199,36 @@ check_remote_read(const struct examined_database *at)
 		    "remote_read_mode=off");
 }
 
+static void
+check_kept_copy(const struct examined_database *at)
+{
+	char path[SHELL_WORDS_PATH_MAX];
+
+	if (at->database->listening_copy[0] == '\0')
+		return;
+	shell_words_path(at->database->listening_copy, path);
+	findings_set_remedy(
+	    findings_raise(at->findings, FINDING_KEPT_COPY_OPEN, at->of->name,
+		"a kept copy listens on a TCP port, where every local user can log in as %s",
+		at->database->owner),
+	    "gaussha copy close %s   # gaussha copy open now starts it without a port",
+	    path);
+}
+
+static void
+check_status_group(const struct examined_database *at)
+{
+	if (at->database->lacks_status_group)
+		findings_set_remedy(
+		    findings_raise(at->findings, FINDING_STATUS_GROUP,
+			at->of->name,
+			"%s may not run gaussha status, history and metrics",
+			at->database->owner),
+		    "gpasswd -a %s " ACCOUNT_STATUS_GROUP
+		    "   # it takes effect at the next login",
+		    at->database->owner);
+}
+
 void
 decide_check_access(const struct examined_database *at)
 {
@@ -206,4 +238,6 @@ decide_check_access(const struct examined_database *at)
 	check_open_port(at);
 	check_replication_clients(at);
 	check_remote_read(at);
+	check_kept_copy(at);
+	check_status_group(at);
 }

@@ -10,6 +10,7 @@
 #include "cli/check/check_server_files.h"
 #include "cli/items.h"
 #include "cpg/link/config.h"
+#include "gauss/files/kept_copy.h"
 #include "gauss/files/no_data.h"
 #include "gauss/instance.h"
 #include "gauss/markers/restore_files.h"
@@ -19,6 +20,7 @@
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/hba.h"
 #include "gauss/settings/setting_table_observe.h"
+#include "lib/account.h"
 #include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
@@ -282,6 +284,9 @@ check_observe_database(const struct cib_database *of,
 	}
 	TEXT_COPY(ret_database->owner, instance.owner);
 	ret_database->uid = instance.uid;
+	ret_database->lacks_status_group =
+	    account_lacks_status_group(instance.owner);
+	kept_copy_find_listening(&instance, ret_database->listening_copy);
 	find_ports(&instance, ret_database);
 	try_gs_ctl(&instance, ret_database);
 	(void)conf_file_is_accepted(

@@ -40,6 +40,8 @@ struct check_database {
 	struct check_region region;
 	bool is_fit, archives_nowhere, loses_slots, has_replay_target;
 	struct archived_gap archive_gap;
+	/* Says that the archive's directory does not respond, or is "". */
+	struct why archive_silence;
 	/* The directory of gaussha backup setup, or "".  storage_problems says
 	 * what is wrong with it. */
 	char storage[128];
@@ -50,6 +52,10 @@ struct check_database {
 	struct why unfit;
 	char owner[64];
 	unsigned uid;
+	/* ACCOUNT_STATUS_GROUP exists, and does not list the owner. */
+	bool lacks_status_group;
+	/* A kept copy whose server has a TCP port, or "". */
+	char listening_copy[PATH_MAX];
 	/* The server's port, now and after a restart. */
 	unsigned port_now, port_next;
 	/*

@@ -26,9 +26,12 @@ struct check_facts {
 	struct check_gateway gateway;
 	struct check_cluster cluster;
 	struct check_keeper keeper;
-	/* Read only if the cluster has a tolerance for stalls. */
 	struct timeouts timeouts;
-	struct why timeouts_error; /* why "timeouts" is incomplete, or "" */
+	/*
+	 * Why "timeouts" is incomplete; "" also if the cluster has no tolerance
+	 * for stalls to compare them with.
+	 */
+	struct why timeouts_error;
 	struct check_database databases[CIB_THINGS_MAX];
 };
 

@@ -2,11 +2,14 @@
 #include "cli/check/check_host.h"
 
 #include <ctype.h>
+#include <sched.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/timex.h>
 #include <unistd.h>
 
+#include "cli/backup/backup_timer.h"
 #include "cli/check/check_facts.h"
 #include "cli/check/findings.h"
 #include "cli/check/logind.h"
@@ -171,6 +174,33 @@ read_oom_policy(struct check_host *host)
 		(void)sscanf(tool.output, "OOMPolicy=%15s", host->oom_policy);
 }
 
+/*
+ * Compares the running Corosync with its unit, because an upgrade of GaussHA
+ * changes the unit, but does not restart Corosync.
+ */
+static void
+read_corosync_options(struct check_host *host)
+{
+	static const char *const query[] = { "systemctl", "show",
+		"--property=OOMScoreAdjust", "corosync.service", NULL };
+	const pid_t pid = proc_find_daemon("corosync", "root", NULL);
+	char directory[32], score[16];
+	static struct run tool;
+	struct why why;
+	int wanted;
+
+	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
+	if (pid == 0 || !tool_run(query, &tool, &why) ||
+	    sscanf(tool.output, "OOMScoreAdjust=%5d", &wanted) != 1 ||
+	    small_file_read(directory, "oom_score_adj", score, sizeof(score)) <=
+		0)
+		return;
+	host->corosync_is_unprotected = strtol(score, NULL, 10) > wanted;
+	host->corosync_can_starve =
+	    sysconf(_SC_NPROCESSORS_ONLN) == 1 &&
+	    (sched_getscheduler(pid) & ~SCHED_RESET_ON_FORK) == SCHED_RR;
+}
+
 static void
 read_firewall(struct check_host *host)
 {
@@ -241,7 +271,9 @@ check_observe_host(struct check_host *ret_host)
 	ret_host->is_debian = access("/etc/debian_version", F_OK) == 0;
 	ret_host->removes_ipc = logind_removes_ipc();
 	read_oom_policy(ret_host);
+	read_corosync_options(ret_host);
 	read_firewall(ret_host);
+	ret_host->has_backup_cron = access(BACKUP_FORMER_CRON, F_OK) == 0;
 	ret_host->metrics_timer_fails = metrics_timer_fails();
 	ret_host->clock_is_synchronised = read_clock();
 	ret_host->runs_chrony = proc_daemon_runs(
@@ -334,6 +366,48 @@ check_oom_policy(const struct check_facts *facts, struct findings *findings)
 }
 
 static void
+check_corosync_options(const struct check_host *host, struct findings *findings)
+{
+	struct finding *finding;
+
+	if (host->corosync_can_starve)
+		finding = findings_raise(findings, FINDING_COROSYNC_OLD_OPTIONS,
+		    "host",
+		    "Corosync has real-time priority on the only processor: it can starve the keeper, and the watchdog then resets the node");
+	else if (host->corosync_is_unprotected)
+		finding = findings_raise(findings, FINDING_COROSYNC_OLD_OPTIONS,
+		    "host",
+		    "Corosync runs without the OOMScoreAdjust of its unit: the kernel may kill it when memory is short");
+	else
+		return;
+	findings_set_remedy(finding,
+	    "pcs cluster stop && pcs cluster start   # on one node at a time, and on the primary after gaussha switchover");
+}
+
+static void
+check_backup_cron(const struct check_facts *facts, struct findings *findings)
+{
+	bool is_set_up = false;
+
+	if (!facts->host.has_backup_cron)
+		return;
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
+		is_set_up |= facts->databases[i].storage[0] != '\0';
+	if (is_set_up)
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_BACKUP_CRON, "host",
+			"%s still makes and deletes backups, although gaussha backup is set up",
+			BACKUP_FORMER_CRON),
+		    "rm " BACKUP_FORMER_CRON);
+	else
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_BACKUP_CRON, "host",
+			"%s makes backups that GaussHA neither watches nor proves",
+			BACKUP_FORMER_CRON),
+		    "gaussha backup setup DIRECTORY --keep 7   # it takes them over; then delete that file on every node");
+}
+
+static void
 check_packet_user(const struct check_host *host, struct findings *findings)
 {
 	if (host->lacks_packet_user && host->programs[PROGRAM_KEEPER].is_there)
@@ -411,12 +485,14 @@ decide_check_host(const struct check_facts *facts, struct findings *findings)
 {
 	check_ipc(facts, findings);
 	check_oom_policy(facts, findings);
+	check_corosync_options(&facts->host, findings);
 	if (facts->host.profile_names_libraries)
 		decide_profile(findings);
 	check_packet_user(&facts->host, findings);
 	check_pcsd(facts, findings);
 	check_clock(&facts->host, findings);
 	check_metrics(facts, findings);
+	check_backup_cron(facts, findings);
 	/*
 	 * If a database is configured, decide_check_watchdog() checks the
 	 * watchdog instead.

@@ -58,6 +58,12 @@ struct check_host {
 	char oom_policy[16]; /* of pacemaker.service, "" if unknown */
 	enum known clock_is_synchronised;
 	bool metrics_timer_fails;
+	bool has_backup_cron; /* the file BACKUP_FORMER_CRON exists */
+	/*
+	 * The running Corosync lacks what its unit sets at a start: protection
+	 * from the OOM killer, and normal scheduling on a single processor.
+	 */
+	bool corosync_is_unprotected, corosync_can_starve;
 	/* lacks_packet_user: the account PRIVILEGE_USER does not exist. */
 	bool runs_chrony, lacks_packet_user;
 };

@@ -442,6 +442,22 @@ check_stall(const struct check_facts *facts, struct findings *findings)
 		    (unsigned)advised_s);
 }
 
+/* Before 0.6.0, a cluster of virtual machines got the timers of hardware. */
+static void
+check_virtual(const struct check_facts *facts, struct findings *findings)
+{
+	long tolerated_s = tolerated_stall_s(&facts->corosync);
+
+	if (facts->watchdog.survey.is_virtual && tolerated_s > 0 &&
+	    tolerated_s < TOLERANCE_VIRTUAL_S)
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_TOLERANCE_VIRTUAL, subject,
+			"this virtual machine is rebooted after a stall of about %ld s, which a snapshot or a migration can cause",
+			tolerated_s),
+		    REMEDY "   # a failover then takes longer",
+		    (unsigned)TOLERANCE_VIRTUAL_S);
+}
+
 void
 decide_check_tolerance(
     const struct check_facts *facts, struct findings *findings)
@@ -451,5 +467,6 @@ decide_check_tolerance(
 	describe(&times, findings);
 	check_consistency(facts, times.tolerance_s, findings);
 	check_gate(facts, findings);
+	check_virtual(facts, findings);
 	check_stall(facts, findings);
 }

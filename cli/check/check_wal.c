@@ -13,6 +13,7 @@
 #include "lib/shell_words.h"
 
 #define ARCHIVE_MS   5000
+#define RESPONSE_MS  10000
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
 static void
@@ -28,21 +29,24 @@ find_gap(const struct instance *instance, const void *directory,
 }
 
 /*
- * Looks for missing WAL files in the archive. A child process lists the
- * archive, because a network disk may hang.
+ * Finds out whether the archive responds, and looks for missing WAL files in
+ * it. A child process lists the archive, because a network disk may hang.
  */
 static void
 observe_archive(const struct instance *instance, const char *command,
-    const char *destination, struct archived_gap *ret_gap)
+    const char *destination, struct check_database *database)
 {
+	struct archived_gap *gap = &database->archive_gap;
 	char directory[PATH_MAX];
 
-	if (!wal_archived_destination(destination, command, directory))
+	if (!wal_archived_destination(destination, command, directory) ||
+	    !backup_storage_responds(
+		instance, directory, RESPONSE_MS, &database->archive_silence))
 		return;
 	(void)owner_call(instance, find_gap, directory,
-	    moment_after(moment_now(), ARCHIVE_MS), ret_gap, sizeof(*ret_gap));
-	ret_gap->first[sizeof(ret_gap->first) - 1] = '\0';
-	ret_gap->next[sizeof(ret_gap->next) - 1] = '\0';
+	    moment_after(moment_now(), ARCHIVE_MS), gap, sizeof(*gap));
+	gap->first[sizeof(gap->first) - 1] = '\0';
+	gap->next[sizeof(gap->next) - 1] = '\0';
 }
 
 static void
@@ -75,6 +79,8 @@ observe_storage(const struct instance *instance, const char *command,
 	    (int)(strrchr(archive, '/') - archive), archive);
 	database->archives_without_limit =
 	    !conf_value_integer(timeout, "s", &timeout_s) || timeout_s < 1;
+	if (database->archive_silence.text[0] != '\0')
+		return;
 	(void)owner_call(instance, find_problems, archive,
 	    moment_after(moment_now(), ARCHIVE_MS), problems,
 	    sizeof(*problems));
@@ -110,7 +116,7 @@ check_observe_wal(
 				     settings[DEST].value[0] == '\0';
 	if (conf_value_is_on(settings[MODE].value))
 		observe_archive(instance, settings[COMMAND].value,
-		    settings[DEST].value, &database->archive_gap);
+		    settings[DEST].value, database);
 	if (conf_value_is_on(settings[MODE].value))
 		observe_storage(instance, settings[COMMAND].value,
 		    settings[TIMEOUT].value, database);
@@ -177,6 +183,12 @@ check_storage(
 	char path[SHELL_WORDS_PATH_MAX];
 
 	shell_words_path(database->storage, path);
+	if (database->archive_silence.text[0] != '\0')
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_ARCHIVE_SILENT, name,
+			"%s: a backup or the archiving of WAL on this node waits for it",
+			database->archive_silence.text),
+		    "check the storage's server, and this node's network to it");
 	if (problems->foreign.text[0] != '\0')
 		findings_set_remedy(
 		    findings_raise(findings, FINDING_ARCHIVE_FOREIGN, name,

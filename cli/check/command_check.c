@@ -107,9 +107,9 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
 	}
 	check_observe_watchdogs(facts);
 	if (facts->cluster.is_there &&
-	    check_corosync_times(&facts->corosync).tolerance_s != 0 &&
 	    !check_observe_timeouts(
-		&facts->cluster.cib, &facts->timeouts, &why))
+		&facts->cluster.cib, &facts->timeouts, &why) &&
+	    check_corosync_times(&facts->corosync).tolerance_s != 0)
 		facts->timeouts_error = why;
 	decide_check(facts, findings);
 	disks_check(findings);

@@ -8,9 +8,6 @@
 #include "fencing/tolerance.h"
 #include "lib/phrase.h"
 
-#define HARDWARE_TOLERANCE_S 2
-#define VIRTUAL_TOLERANCE_S  5
-
 unsigned
 cluster_steps_tolerance_s(const struct cluster_tolerance *tolerance)
 {
@@ -18,8 +15,8 @@ cluster_steps_tolerance_s(const struct cluster_tolerance *tolerance)
 		return tolerance->option_s;
 	if (tolerance->has_cluster)
 		return tolerance->present_s;
-	return tolerance->is_virtual ? VIRTUAL_TOLERANCE_S
-				     : HARDWARE_TOLERANCE_S;
+	return tolerance->is_virtual ? TOLERANCE_VIRTUAL_S
+				     : TOLERANCE_HARDWARE_S;
 }
 
 const char *

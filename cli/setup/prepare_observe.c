@@ -287,12 +287,9 @@ observe_owner(const struct plan_host *local, struct prepare_facts *facts)
 		"command -v gs_initdb", NULL };
 	struct account account;
 	struct stat st;
-	gid_t readers;
 
 	host_usual_owner(local->gausshome, facts->owner);
-	facts->lacks_status_group =
-	    account_find_group(ACCOUNT_STATUS_GROUP, &readers) &&
-	    !account_is_member(facts->owner, ACCOUNT_STATUS_GROUP);
+	facts->lacks_status_group = account_lacks_status_group(facts->owner);
 	facts->has_owner = account_find_named(facts->owner, &account);
 	facts->has_programs = facts->has_owner && succeeds(find);
 	if (has_initdb(local->gausshome))

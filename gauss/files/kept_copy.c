@@ -664,31 +664,72 @@ open_parent(const struct instance *instance, int nparent)
 	return parent;
 }
 
+/* Sets copy->datadir to the next kept copy of the instance in its parent. */
+static bool
+next_copy(DIR *parent, const struct instance *instance, struct instance *copy)
+{
+	const char *own = instance->datadir;
+	const int nparent = (int)parent_length(own);
+	const struct dirent *entry;
+
+	*copy = *instance;
+	while ((entry = readdir(parent)) != NULL)
+		if (snprintf(copy->datadir, PATH_MAX, "%.*s%s", nparent, own,
+			entry->d_name) < PATH_MAX &&
+		    entry->d_type != DT_LNK &&
+		    kept_directory_is_copy(copy->datadir) &&
+		    kept_directory_origin_length(copy->datadir) ==
+			strlen(own) &&
+		    strncmp(copy->datadir, own, strlen(own)) == 0)
+			return true;
+	return false;
+}
+
 /* An unreadable parent directory is no error: the owner cannot have renamed a
  * data directory in it. */
 bool
 kept_copy_isolate_all(const struct instance *instance, struct why *why)
 {
 	static struct instance copy;
-	const char *own = instance->datadir;
-	const int nparent = (int)(strrchr(own, '/') - own) + 1;
-	DIR *parent = open_parent(instance, nparent);
-	const struct dirent *entry;
+	DIR *parent =
+	    open_parent(instance, (int)parent_length(instance->datadir));
 	bool ok = true;
 
 	if (parent == NULL)
 		return true;
-	copy = *instance;
-	while ((entry = readdir(parent)) != NULL)
-		if (snprintf(copy.datadir, PATH_MAX, "%.*s%s", nparent, own,
-			entry->d_name) < PATH_MAX &&
-		    entry->d_type != DT_LNK &&
-		    kept_directory_is_copy(copy.datadir) &&
-		    kept_directory_origin_length(copy.datadir) == strlen(own) &&
-		    strncmp(copy.datadir, own, strlen(own)) == 0)
-			ok = kept_copy_isolate(&copy, why) && ok;
+	while (next_copy(parent, instance, &copy))
+		ok = kept_copy_isolate(&copy, why) && ok;
 	closedir(parent);
 	return ok;
+}
+
+/* The file still has the server's settings: kept_copy_isolate() does not change
+ * it while a server runs. */
+static bool
+has_addresses(const struct instance *copy)
+{
+	struct conf_setting setting = { .name = "listen_addresses" };
+
+	return conf_file_read(copy, "postgresql.conf", &setting, 1, NULL) &&
+	       (!setting.found ||
+		   setting.value[strspn(setting.value, " ")] != '\0');
+}
+
+void
+kept_copy_find_listening(
+    const struct instance *instance, char ret_path[PATH_MAX])
+{
+	static struct instance copy;
+	DIR *parent =
+	    open_parent(instance, (int)parent_length(instance->datadir));
+
+	ret_path[0] = '\0';
+	if (parent == NULL)
+		return;
+	while (next_copy(parent, instance, &copy))
+		if (has_addresses(&copy) && process_runs_server(&copy))
+			snprintf(ret_path, PATH_MAX, "%s", copy.datadir);
+	closedir(parent);
 }
 
 bool

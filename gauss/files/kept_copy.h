@@ -146,6 +146,13 @@ bool kept_copy_mark_damaged(const struct instance *instance, const char *copy);
 void kept_copy_find_damaged(
     const struct instance *instance, char *ret_name, size_t size);
 
+/*
+ * Finds a kept copy beside the data directory whose server runs with a TCP
+ * port, as GaussHA 0.6.0 started it, or sets "".
+ */
+void kept_copy_find_listening(
+    const struct instance *instance, char ret_path[PATH_MAX]);
+
 bool kept_copy_is_isolated(const struct instance *instance);
 
 /*

@@ -1308,7 +1308,75 @@ timeouts_that_cannot_be_read_are_a_warning(void)
 	CHECK_EQ(findings_count(&findings, SEVERITY_WARNING), 1);
 }
 
+static void
+an_archive_that_does_not_respond_is_a_warning(void)
+{
+	all_is_well();
+	why_set(&facts.databases[0].archive_silence,
+	    "/mnt/archive does not respond");
+	CHECK(finds(SEVERITY_WARNING, "db", "/mnt/archive does not respond",
+	    "the storage's server"));
+}
+
+static void
+the_cron_job_of_an_older_manual_is_replaced_and_then_deleted(void)
+{
+	all_is_well();
+	facts.host.has_backup_cron = true;
+	CHECK(finds(SEVERITY_WARNING, "host", "neither watches nor proves",
+	    "gaussha backup setup DIRECTORY"));
+	strcpy(facts.databases[0].storage, "/mnt");
+	CHECK(finds(SEVERITY_WARNING, "host", "still makes and deletes",
+	    "rm /etc/cron.d/gaussha-backup"));
+	CHECK_EQ(findings_count(&findings, SEVERITY_WARNING), 1);
+}
+
+static void
+a_corosync_from_before_its_unit_is_to_be_restarted(void)
+{
+	all_is_well();
+	facts.host.corosync_is_unprotected = true;
+	CHECK(finds(SEVERITY_WARNING, "host", "without the OOMScoreAdjust",
+	    "pcs cluster stop && pcs cluster start"));
+	facts.host.corosync_can_starve = true;
+	CHECK(finds(SEVERITY_WARNING, "host", "it can starve the keeper",
+	    "pcs cluster stop && pcs cluster start"));
+	CHECK_EQ(findings_count(&findings, SEVERITY_WARNING), 1);
+}
+
+static void
+a_virtual_machine_with_the_timers_of_hardware_gets_a_note(void)
+{
+	struct tolerance_timers timers = tolerance_timers(TOLERANCE_VIRTUAL_S);
+
+	all_is_well();
+	facts.watchdog.survey.is_virtual = true;
+	CHECK(finds(SEVERITY_NOTE, "corosync", "a stall of about 2 s",
+	    "gaussha tolerate 5 --apply"));
+	facts.corosync.token_ms = timers.token_ms;
+	facts.corosync.consensus_ms = timers.consensus_ms;
+	CHECK(!finds(SEVERITY_NOTE, "corosync", "this virtual machine", ""));
+}
+
+static void
+access_that_an_older_release_has_left_is_named(void)
+{
+	all_is_well();
+	facts.databases[0].lacks_status_group = true;
+	CHECK(finds(SEVERITY_NOTE, "db", "omm may not run gaussha status",
+	    "gpasswd -a omm gaussha-status"));
+	strcpy(
+	    facts.databases[0].listening_copy, "/data.before-20260131-235959");
+	CHECK(finds(SEVERITY_FAULT, "db", "can log in as omm",
+	    "gaussha copy close /data.before-20260131-235959"));
+}
+
 CHECK_CASES(the_remedy_for_an_invalid_parameter_has_its_name,
+    an_archive_that_does_not_respond_is_a_warning,
+    the_cron_job_of_an_older_manual_is_replaced_and_then_deleted,
+    a_corosync_from_before_its_unit_is_to_be_restarted,
+    a_virtual_machine_with_the_timers_of_hardware_gets_a_note,
+    access_that_an_older_release_has_left_is_named,
     a_gate_of_an_older_manual_is_told_to_set_its_timeout,
     timeouts_that_cannot_be_read_are_a_warning,
     a_grown_pair_must_not_keep_its_settings,

@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/kept_copy.h"
 
+#include <fcntl.h>
 #include <glob.h>
+#include <signal.h>
+#include <sys/wait.h>
 
 #include "gauss/files/tablespaces.h"
 #include "gauss/owner.h"
+#include "gauss/programs/owner_process.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -221,7 +225,62 @@ a_copy_that_is_moved_back_gets_its_own_tablespace(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_CASES(a_copy_takes_its_tablespace_along_and_is_deleted_alone,
+/* Returns when a program with the server's name runs in the copy. */
+static pid_t
+run_server(void)
+{
+	char command[2 * PATH_MAX], byte;
+	int ends[2];
+	pid_t pid;
+
+	snprintf(command, sizeof(command), "cp /bin/sleep %s",
+	    inside(&copy, "gaussdb"));
+	CHECK_EQ(system(command), 0);
+	CHECK_EQ(pipe2(ends, O_CLOEXEC), 0);
+	pid = fork();
+	if (pid == 0) {
+		if (owner_setuid_become(&copy) && chdir(copy.datadir) == 0)
+			execl("./gaussdb", "sleep", "60", NULL);
+		_exit(1);
+	}
+	close(ends[1]);
+	CHECK_EQ(read(ends[0], &byte, 1), 0);
+	close(ends[0]);
+	return pid;
+}
+
+static bool
+is_found_listening(void)
+{
+	char path[PATH_MAX];
+
+	kept_copy_find_listening(&live, path);
+	return path[0] != '\0' && IS_STR(path, copy.datadir);
+}
+
+static void
+a_copy_that_runs_with_an_address_is_found(void)
+{
+	static const char former[] = "listen_addresses = '127.0.0.1'\n";
+
+	make_copy();
+	CHECK_EQ(
+	    owner_file_write(&copy, "postgresql.conf", former, strlen(former)),
+	    0);
+	CHECK(!is_found_listening());
+	for (int is_isolated = 0; is_isolated < 2; is_isolated++) {
+		pid_t pid = run_server();
+
+		CHECK_EQ(is_found_listening(), !is_isolated);
+		CHECK_EQ(kill(pid, SIGKILL), 0);
+		CHECK_EQ(waitpid(pid, NULL, 0), pid);
+		CHECK(kept_copy_isolate(&copy, &why));
+	}
+	scratch_drop(&scratch);
+}
+
+CHECK_CASES(a_copy_that_runs_with_an_address_is_found,
+    a_copy_takes_its_tablespace_along_and_is_deleted_alone,
     a_copy_that_is_moved_back_gets_its_own_tablespace,
     a_copy_shares_nothing_with_the_node,
     a_copy_that_is_moved_is_isolated_anew_or_released,
