@@ -64,6 +64,20 @@ class Archive(unittest.TestCase):
                 found[name] = file.read()
         return found
 
+    def test_the_copy_is_written_outside_the_data_directory(self):
+        """The agent waits for the end of every process in the data directory."""
+        top = self.directory.name
+        os.mkdir(f"{top}/bin")
+        for name in ("cp", "sync"):
+            self.write(f"bin/{name}", f'#!/bin/sh\necho "{name} $PWD" >>{top}/calls\n'
+                       f'exec /bin/{name} "$@"\n')
+            os.chmod(f"{top}/bin/{name}", 0o755)
+        with mock.patch.dict(os.environ, PATH=f"{top}/bin:{os.environ['PATH']}"):
+            self.assertEqual(self.archive("new").returncode, 0)
+        self.assertEqual(self.archived(), {NAME: "new"})
+        with open(f"{top}/calls", encoding="ascii") as calls:
+            self.assertEqual(calls.read().splitlines()[:2], ["cp /", "sync /"])
+
     def test_a_file_is_archived_once(self):
         for _ in range(2):
             done = self.archive("new")
