@@ -146,8 +146,9 @@ platforms: deps-platforms
 	$(Q)$(MAKE) $(IN_PARALLEL) lab released
 	$(Q)tests/platforms/platforms $(ONLY)
 
-# Virtual machines with their own kernel; tests/vm/README.md.
-vm: JOURNAL ?= $(BUILD)/vm/$(RUN_NAME)
+# Virtual machines with their own kernel; tests/vm/README.md.  POLICY=dir enforces that
+# policy of SELinux in them.
+vm: JOURNAL ?= $(BUILD)/vm/$(if $(POLICY),enforcing-)$(RUN_NAME)
 vm: vm-programs
 	$(Q)$(call resumed,$(PYTEST) tests/vm)
 vm-programs: deps-vm

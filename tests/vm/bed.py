@@ -12,7 +12,7 @@ import pytest
 
 from tests import CHECKOUT
 from tests.harness.one_host import namespaces
-from tests.vm import delivery, image, network
+from tests.vm import confinement, delivery, image, network, selinux
 from tests.vm.guest import Guest, GuestError, Host
 
 BUILD = pathlib.Path(CHECKOUT, "build")
@@ -30,14 +30,15 @@ class Bed:
             fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
             raise GuestError(f"another run uses {DIRECTORY}")
-        self.image = image.make(DIRECTORY)
+        policy = selinux.policy()
+        self.image = image.make(DIRECTORY, policy)
         packages = list(BUILD.glob("deb/gaussha_*_amd64.deb"))
         if len(packages) != 1:
             raise GuestError("build/deb must have exactly one package of GaussHA; run make vm")
         self.package = packages[0]
         self.package_sum = hashlib.sha256(self.package.read_bytes()).hexdigest()
         self.host = Host(self.image, delivery.make(BUILD, self.package, self.image / "files.tar"),
-                         DIRECTORY / "slow_clock.so")
+                         DIRECTORY / "slow_clock.so", policy)
         self.guests = {}
         self.begun = set()    # the checkpoints that this run has tried to make
 
@@ -127,10 +128,16 @@ class Case(unittest.TestCase):
         path = DIRECTORY / f"{self.id().split('.test_')[-1]}.log"
         self.host.log_to(path)
         print(f"log: {path}")
+        if self.host.policy:
+            self.addCleanup(self.assert_nothing_is_denied)
 
     @classmethod
     def tearDownClass(cls):
         cls.bed.stop()
+
+    def assert_nothing_is_denied(self):
+        if found := confinement.objections(self.host):
+            self.fail("SELinux has denied:\n" + "\n".join(found))
 
     def assert_clean_boot(self, guest):
         state = guest.attempt("systemctl is-system-running --wait")[1].strip()

@@ -11,7 +11,7 @@ import subprocess
 import threading
 import time
 
-from tests.vm import network
+from tests.vm import network, selinux
 from tests.polling import poll
 
 QEMU = "qemu-system-x86_64"
@@ -23,8 +23,9 @@ MACHINES = {
 }
 # Mostly to save emulated instructions.  With norandmaps QEMU reuses the translation of a
 # program's code for the next process.
-KERNEL_OPTIONS = ("console=ttyS0 quiet mitigations=off nokaslr norandmaps init_on_alloc=0 audit=0 lsm=yama "
+KERNEL_OPTIONS = ("console=ttyS0 quiet mitigations=off nokaslr norandmaps init_on_alloc=0 "
                   "cryptomgr.notests no_timer_check tsc=reliable random.trust_cpu=on systemd.show_status=0")
+NO_SELINUX = "audit=0 lsm=yama"
 # In the guests' time.  It only ends a test that hangs.
 PATIENCE_S = 240
 
@@ -45,8 +46,9 @@ def has_kvm():
 class Host:
     """What all guests of a run share."""
 
-    def __init__(self, image, files, slow_clock):
-        self.image, self.files = image, files
+    def __init__(self, image, files, slow_clock, policy):
+        self.image, self.files, self.policy = image, files, policy
+        self.audited = []    # (guest's name, line) for each record of the kernels' audit
         self.kvm = has_kvm()
         # KVM's clocks are the kernel's, which the library does not reach.
         self.slow = 1 if self.kvm else int(os.environ.get("SLOW") or 4)
@@ -84,7 +86,8 @@ class Guest:
 
     def arguments(self):
         host = self.host
-        options = [KERNEL_OPTIONS, f"systemd.hostname={self.name}",
+        options = [KERNEL_OPTIONS, selinux.KERNEL_OPTIONS if host.policy else NO_SELINUX,
+                   f"systemd.hostname={self.name}",
                    f"systemd.machine_id={hashlib.sha256(self.name.encode()).hexdigest()[:32]}",
                    *(f"systemd.mask={unit}" for unit in self.masked)]
         return [
@@ -140,6 +143,8 @@ class Guest:
 
     def on_console(self, line):
         self.host.log(self.name, "console: " + line)
+        if "] audit: " in line:
+            self.host.audited.append((self.name, line))
         if "softdog: Initiating system reboot" in line:
             self.watchdog_fired_at = time.monotonic()
 

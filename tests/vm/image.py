@@ -8,7 +8,7 @@ import shutil
 import subprocess
 import tempfile
 
-from tests.vm import network, system
+from tests.vm import network, selinux, system
 
 HERE = pathlib.Path(__file__).resolve().parent
 MODULES = ("virtio_pci", "virtio_blk", "virtio_console", "crc32c_generic", "ext4")
@@ -62,8 +62,12 @@ def configure(tree):
     link("etc/systemd/system/multi-user.target.wants/test-agent.service", "../test-agent.service")
     for unit in MASKED:
         link(f"etc/systemd/system/{unit}", "/dev/null")
+    # A case starts the NFS server when it needs one.
+    for wanted in list(tree.glob("etc/systemd/system/*.wants/*")):
+        if wanted.name.startswith(("nfs-", "rpcbind.")):
+            wanted.unlink()
     # With a script beside its unit, "systemctl enable" reloads systemd several times.
-    for name in ("corosync", "pacemaker", "pcsd", "pcsd-ruby"):
+    for name in ("corosync", "pacemaker", "pcsd", "pcsd-ruby", "nfs-common", "nfs-kernel-server", "rpcbind"):
         (tree / "etc/init.d" / name).unlink(missing_ok=True)
     # Otherwise the first boot builds caches again that the packages have built.
     write("etc/.updated", "")
@@ -94,16 +98,29 @@ def make_initrd(tree, version, path):
                            input="".join(f"{file.name}\n" for file in root.iterdir()).encode())
 
 
-def make(directory):
-    """Returns the directory with the files kernel, initrd and disk; makes it if it is outdated."""
+def make_disk(tree, policy, path):
+    with tempfile.TemporaryDirectory(dir=path.parent) as copy:
+        if policy:
+            system.output("cp", "-aT", tree, copy)
+            tree = pathlib.Path(copy)
+            selinux.install(policy, tree)
+        system.output("mke2fs", "-q", "-t", "ext4", "-E", "lazy_itable_init=0", "-d", tree, path, "8G")
+
+
+def make(directory, policy):
+    """Returns the directory with the files kernel, initrd and disk; makes it if it is outdated.
+    The images with and without a policy of SELinux are kept side by side."""
     sources = b"".join((HERE / name).read_bytes() for name in ("image.py", "system.py", "network.py", "agent"))
-    path = directory / f"image-{hashlib.sha256(sources).hexdigest()[:12]}"
+    kind = "selinux" if policy else "image"
+    if policy:
+        sources += selinux.checksum(policy)
+    path = directory / f"{kind}-{hashlib.sha256(sources).hexdigest()[:12]}"
     if path.exists():
         return path
     print(f"vm: making the guests' system, which takes some minutes; see {directory}/system.log", flush=True)
-    for old in directory.glob("image-*"):
+    for old in directory.glob(f"{kind}-*"):
         shutil.rmtree(old)
-    unfinished = directory / "image-unfinished"
+    unfinished = directory / f"{kind}-unfinished"
     unfinished.mkdir()
     with open(directory / "system.log", "w", encoding="utf-8") as log:
         tree = system.tree(directory, log)
@@ -111,5 +128,5 @@ def make(directory):
     packed, = tree.glob("boot/vmlinuz-*")
     unpack_kernel(packed, unfinished / "kernel")
     make_initrd(tree, packed.name.removeprefix("vmlinuz-"), unfinished / "initrd")
-    system.output("mke2fs", "-q", "-t", "ext4", "-E", "lazy_itable_init=0", "-d", tree, unfinished / "disk", "8G")
+    make_disk(tree, policy, unfinished / "disk")
     return unfinished.rename(path)

@@ -8,7 +8,7 @@ import time
 
 import pytest
 
-from tests.vm import client, delivery, network
+from tests.vm import client, confinement, delivery, network
 from tests.vm.bed import BUILD, DIRECTORY, Case, need_prepared
 from tests.vm.guest import PATIENCE_S
 
@@ -152,6 +152,8 @@ class PairCase(Case):
         self.assertEqual([self.has_address(self.primary), self.has_address(self.standby)], [True, False])
         for guest in self.both():
             self.assertEqual(guest.resets - self.resets[guest], int(guest in reset), f"resets of {guest.name}")
+            if self.host.policy:
+                self.assertEqual(confinement.misplaced(guest), [], guest.name)
 
     @contextlib.contextmanager
     def undisturbed(self):
