@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Standbys have all WAL but replay it late, and then the primary's node loses its power."""
+"""Standbys have all WAL but replay it late, and then the primary's node loses its power.
+tests/unit/simulated/test_replay.c has the further cases."""
 import contextlib
 import re
 
@@ -112,7 +113,6 @@ class LateReplay(Bed):
         print(f"\nannounced {announced} s, clients waited {waited:.1f} s", flush=True)
         speed.limit(waited, 2 * announced, "clients' wait")
         speed.limit(announced, 2 * waited, "announced time")
-        return waited
 
     def cut_power_with_one_late(self, behind):
         self.fall_behind(self.slow)
@@ -126,24 +126,12 @@ class LateReplay(Bed):
         return self.cut_power("would first replay", behind=self.other)
 
     @pytest.mark.speed
-    def test_the_ready_standby_is_promoted_while_the_other_replays(self):
-        begun_ms, announced = self.cut_power_with_one_late(behind=self.slow)
-        self.stage.wait_server(lambda node: node == self.other, "the ready standby has the address")
-        speed.limit((now_ms() - begun_ms) / 1000, 6, "promotion")
-        self.assertEqual(self.sql(self.slow, "select amount from stock limit 1"), "0")
-        self.await_announced(begun_ms, announced)
-
-    @pytest.mark.speed
     @pytest.mark.belief
     def test_the_late_standby_is_promoted_if_it_alone_has_the_last_wal(self):
         begun_ms, announced = self.cut_power_with_one_late(behind=self.other)
         self.wait("the ready standby yields", lambda: "has later WAL" in self.attribute(self.other, "promotion"))
         self.await_announced(begun_ms, announced)
         self.assertEqual(self.stage.served(), self.slow)
-
-    @pytest.mark.speed
-    def test_the_successor_replays_for_longer_than_a_promotion_may_take(self):
-        self.assertGreater(self.await_announced(*self.cut_power_with_both_late()), PROMOTE_S)
 
     def test_a_promotion_that_begins_too_early_costs_no_replay(self):
         begun_ms, _ = self.cut_power_with_both_late()
