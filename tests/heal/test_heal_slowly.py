@@ -196,21 +196,7 @@ class Orders(Healing):
         self.assert_healed(self.stage.settled(name, begun, self.primary), HEAL_S)
         print(f"{name}: {(now_ms() - begun) / 1000:.0f} s", flush=True)
 
-    def test_the_primary_and_a_standby_are_lost_and_the_standby_returns_first(self):
-        standby = self.standbys(self.primary)[0]
-        begun = self.lose(self.primary, standby)
-        self.switch_on(standby, self.primary)
-        self.healed("two nodes lost", begun)
-
     def test_after_a_blackout_the_primary_returns_first(self):
         begun = self.lose(*self.stage.names)
         self.switch_on(self.primary, *self.standbys(self.primary))
         self.healed("blackout, the primary first", begun)
-
-    def test_after_a_blackout_the_standbys_serve_without_the_primary(self):
-        self.stage.wait(self.stage.all_standbys_count, 60, "both standbys count")
-        begun = self.lose(*self.stage.names)
-        self.switch_on(*self.standbys(self.primary))
-        self.stage.settled("blackout", begun, self.primary)
-        self.switch_on(self.primary)
-        self.healed("blackout, the standbys first", begun)
