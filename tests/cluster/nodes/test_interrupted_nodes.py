@@ -202,12 +202,3 @@ class Nodes(InterruptedCase, unittest.TestCase):
         self.assertEqual(self.sync_parameters()["sync_least"], "1")
         self.stage.update_database("sync_least=0")
         self.assert_cluster("n1", "n2")
-
-    def test_a_script_for_an_earlier_release_adds_the_replacement_itself(self):
-        lost, here = self.lose_primary()
-        self.gaussha("replace", lost, lost, "--addr", address(lost), *APPLY, node=here)
-        self.reinstall(lost)
-        self.on(here, f"pcs host auth {lost} addr={address(lost)} -u hacluster <{SECRET_FILE}; "
-                f"pcs cluster node add {lost} addr={address(lost)} --start --enable")
-        self.assert_whole()
-        self.assert_cluster("n1", "n2")
