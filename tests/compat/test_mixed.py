@@ -200,21 +200,6 @@ class Commands(Case):
             self.assertEqual(re.findall(r"openGauss on (n\d): \d", said), self.stage.names, said)
 
 
-@pytest.mark.release
-class Identities(Case):
-    STAGE = WithCommands
-
-    def test_a_rolling_upgrade_brings_them(self):
-        stage = self.stage
-        self.change("n1", CURRENT)
-        self.change("n2", CURRENT)
-        fault = stage.power_off()
-        self.judge(fault)
-        stage.power_on(fault.old)
-        self.upgrade_last_node()
-        self.judge(stage.power_off())
-
-
 class Earlier(Mixed):
     def __init__(self, nodes):
         super().__init__(nodes=nodes, version="0.4.8")
