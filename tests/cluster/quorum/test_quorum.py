@@ -207,23 +207,6 @@ class Required(unittest.TestCase):
             pair.wait_whole()
 
 
-@pytest.mark.release
-class Halves(unittest.TestCase):
-    """Four nodes."""
-
-    def test_of_two_halves_of_four_nodes_exactly_one_acts(self):
-        with Lab() as lab:
-            pair = pairs.Pair(lab, 4)
-            pair.up()
-            pair.wait_relay()
-            with pairs.Watch(pair) as watch:
-                lab.split(("n1", "n2"), ("n3", "n4"))
-                pair.wait_acting(("n1", "n2"))
-                pair.stay(3)
-            self.assertEqual(watch.apart(), [])
-            self.assertTrue(pair.said("n3", "has given up"))
-
-
 class SetUp(unittest.TestCase):
     """A pair as pcs sets it up, with two_node, that runs."""
 

@@ -57,24 +57,6 @@ class Vouched(unittest.TestCase):
             stage.power_on(old)
 
 
-class Isolated(unittest.TestCase):
-    @pytest.mark.speed
-    def test_an_isolated_primary_is_replaced_by_the_one_standby_without_losing_a_row(self):
-        with PairStage(nodes=2) as stage:
-            old, _ = stage.begin(self)
-            begun = now_ms()
-            stage.lab.cut(old)
-            fault = stage.settled("isolation", begun, old, lambda new: new != old)
-            judged = stage.judge(fault)
-            print(f"silence {judged['silence_s']} s", flush=True)
-            self.assertEqual(judged["violations"], [])
-            self.assertEqual(judged["lost"], 0)
-            self.assertGreater(judged["acknowledged"], 0)
-            speed.limit(judged["silence_s"], 30, "clients' wait")
-            stage.lab.heal()
-            stage.power_on(old)
-
-
 @pytest.mark.release
 class Returning(unittest.TestCase):
     @pytest.mark.speed
