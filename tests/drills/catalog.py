@@ -2,7 +2,8 @@
 """The drills: everyday disturbances, each with the longest wait that clients may have.
 
 A drill's deed gets the stage and a node, disturbs the cluster, undoes that, and
-returns for how many seconds the disturbance lasted.
+returns for how many seconds the disturbance lasted.  A killed postmaster and a restarted
+keeper have stricter limits in test_faults.py and test_upgrade.py of tests/cluster.
 """
 import contextlib
 import dataclasses
@@ -18,7 +19,9 @@ GRACE_S = 3
 # The loss of a node that is also Pacemaker's coordinator, with a power switch.
 FAILOVER_S = 5.5
 COMMAND_S = 120
-LENGTHS_S = (1, 3, 10, 30)
+LENGTHS_S = (1, 3, 10)
+# Long enough for TCP to retry only rarely.
+LONG_S = 30
 # As the kernel cuts their names.
 PACEMAKER = ("pacemakerd", "pacemaker-contr", "pacemaker-based", "pacemaker-attrd",
              "pacemaker-execd", "pacemaker-fence", "pacemaker-sched")
@@ -120,11 +123,6 @@ def struck(kind, length_s=0):
     return deed
 
 
-def keeper_stopped(stage, node):
-    stage.lab.exec_(node, "systemctl", "restart", "gausshad", check=True)
-    return 0
-
-
 def all_apart(length_s, primary_later_s=0):
     """No node reaches another.  The primary's node may come back after the others."""
     def deed(stage, node):
@@ -173,7 +171,6 @@ def commands():
         yield Drill("gs_ctl restart", on, gs_ctl("restart"), effect)
         yield Drill("pcs cluster stop", on, typed("pcs cluster stop", "pcs cluster start"), effect)
         yield Drill("pcs node standby", on, typed("pcs node standby", "pcs node unstandby"), effect)
-        yield Drill("systemctl restart gausshad", on, keeper_stopped, "none")
     yield Drill("gs_ctl switchover", "standby", gs_ctl("switchover"), "failover")
     yield Drill("gs_ctl failover", "standby", gs_ctl("failover"), "none")
     yield Drill("pcs resource restart", "primary", typed("pcs resource restart db-clone"), "outage")
@@ -181,7 +178,6 @@ def commands():
 
 def kills():
     for on, effect in (("primary", "failover"), ("standby", "none")):
-        yield Drill("postmaster killed", on, struck(faults.PostmasterKill), effect)
         for name in ("corosync", *PACEMAKER, "gausshad"):
             yield Drill(f"{name} killed", on, killed(name), effect if name in FATAL else "none",
                         kills_pacemaker=name in PACEMAKER)
@@ -203,6 +199,7 @@ def links():
         cut = struck(faults.Isolate, length_s)
         yield Drill(f"disconnected for {length_s} s", "primary", cut, "failover")
         yield Drill(f"disconnected for {length_s} s", "standby", cut, "none")
+    for length_s in (*LENGTHS_S, LONG_S):
         yield Drill(f"all nodes apart for {length_s} s", "primary", all_apart(length_s), "outage",
                     RESTART)
     yield Drill("all apart for 10 s, the primary's node 10 s longer", "primary",
