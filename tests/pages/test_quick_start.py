@@ -36,10 +36,6 @@ class QuickStarts(unittest.TestCase):
         reader.follow_page("install.md", "3. Check it", "4. Use it")
         reader.follow_page("maintenance.md", "Switch off the gateway")
 
-    def test_three_nodes_are_made_by_gaussha_create_as_its_page_says(self):
-        reader = self.new_reader(3)
-        reader.follow_page("install.md")
-
     def test_a_running_database_is_adopted_and_outlives_the_removal_of_gaussha(self):
         reader = self.new_reader(2)
         reader.follow_page(BY_HAND, "1. Create the database")

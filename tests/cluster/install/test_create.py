@@ -16,6 +16,7 @@ from tests.harness.stage import CALM_MS, Fault, Stage, now_ms
 from tests.lab import firewalld
 from tests.lab.cluster import VIP, address
 from tests.lab.nodefiles import INTERCONNECT_NET
+from tests.pages.reader import blocks_of
 
 pytestmark = pytest.mark.rotating
 
@@ -165,16 +166,16 @@ class Create(unittest.TestCase):
         self.assert_sound()
 
     def add_an_address_and_a_database(self):
-        """To the cluster that serves."""
+        """To the cluster that serves, by the commands of the install page."""
         for words, said in (
                 (("--datadir", "/var/lib/opengauss/sales"), "name the new one with --db"),
                 (("--db", "sales"), "another program listens on port 15400"),
                 (("--db", "sales", "--port", "15500", "--vip", f"{VIP}/24"),
                  "is the address of db-clone already")):
             self.assertIn(said, self.refused(*words))
-        for words in (("--vip", f"{SECOND_VIP}/24"),
-                      ("--db", "sales", "--port", "15500", "--vip", f"{SALES_VIP}/24")):
-            done = self.create(*words, "--apply", "--yes")
+        block, = (one for one in blocks_of("install.md") if one.heading == "5. Add an address or a database")
+        for command in block.commands:
+            done = self.create(*command.removeprefix("gaussha create").split(), "--yes")
             self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("sales: primary n1, term 1", self.on("n1", "gaussha status"))
         addresses = self.on("n1", "ip address")
