@@ -117,18 +117,6 @@ class Three(Faults):
         self.lab.power_off(self.primary)
         speed.limit(self.assert_replaced("primary off"), self.FAILOVER_S, "clients' wait")
 
-    def test_an_isolated_primary_is_replaced(self):
-        self.lab.cut(self.primary)
-        self.assert_replaced("primary isolated")
-        self.lab.power_off(self.primary)
-
-    def test_a_primary_whose_corosync_hangs_is_replaced(self):
-        self.lab.exec_(self.primary, "pkill", "-STOP", "-x", "corosync", check=True)
-        self.wait_before_takeover(lambda: not self.lives(), "the old primary is dead")
-        self.stage.wait_answer(now_ms(), 60)
-        self.lab.power_off(self.primary)
-        self.judge("Corosync hangs", lambda new: new != self.primary)
-
     @pytest.mark.speed
     def test_the_primary_survives_a_standby_without_power(self):
         self.lab.power_off(self.standbys[0])
@@ -136,7 +124,7 @@ class Three(Faults):
 
 
 class Pair(Three):
-    """tests/unit/simulated/test_tolerance.c has the further cases for three nodes."""
+    """tests/unit/simulated/test_tolerance.c has the further cases, for a pair and for three nodes."""
     NODES = 2
     FAILOVER_S = TOLERANCE_S + 5
 
@@ -160,26 +148,17 @@ class Pair(Three):
             self.tolerate(TOLERANCE_S)
         self.assert_unmoved("longer stalls")
 
-    def test_a_keeper_that_restarts_moves_nothing(self):
-        self.keepers.signal(self.primary, "KILL")
-        self.assert_lives_for(TOLERANCE_S + 3)
-        self.lab.exec_(self.primary, "systemctl", "restart", "gausshad", check=True)
-        self.assert_unmoved("keeper restarted")
+    def test_an_isolated_primary_is_replaced(self):
+        self.lab.cut(self.primary)
+        self.assert_replaced("primary isolated")
+        self.lab.power_off(self.primary)
 
-    def test_a_primary_whose_keeper_hangs_is_reset_and_replaced(self):
-        self.keepers.signal(self.primary, "STOP")
-        self.wait_before_takeover(lambda: not self.lab.is_on(self.primary), "the node is reset")
-        self.judge("keeper hangs", lambda new: new != self.primary)
-
-    def test_a_primary_whose_host_hangs_is_reset_and_replaced(self):
-        self.lab.freeze(self.primary)
-        self.wait_before_takeover(lambda: not self.lab.is_on(self.primary), "the node is reset")
-        self.judge("host hangs", lambda new: new != self.primary)
-
-    def test_the_primary_survives_an_isolated_standby(self):
-        self.lab.cut(self.standbys[0])
-        self.assert_survives("standby isolated")
-        self.lab.power_off(self.standbys[0])
+    def test_a_primary_whose_corosync_hangs_is_replaced(self):
+        self.lab.exec_(self.primary, "pkill", "-STOP", "-x", "corosync", check=True)
+        self.wait_before_takeover(lambda: not self.lives(), "the old primary is dead")
+        self.stage.wait_answer(now_ms(), 60)
+        self.lab.power_off(self.primary)
+        self.judge("Corosync hangs", lambda new: new != self.primary)
 
 
 class ThreeBesideAnOldRelease(Faults):

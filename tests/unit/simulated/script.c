@@ -100,7 +100,7 @@ bool
 script_standby_serves(void)
 {
 	return script_serves(cast.standbys[0]) ||
-	       script_serves(cast.standbys[1]);
+	       (world.config.nnodes > 2 && script_serves(cast.standbys[1]));
 }
 
 unsigned

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Faults of three nodes with a tolerance, watchdogs and fence_gaussha. */
+/* Faults of three nodes and of a pair, with a tolerance, watchdogs and
+ * fence_gaussha. */
 #include "tests/unit/simulated/script.h"
 
 static void
@@ -8,12 +9,17 @@ run(void (*script)(void))
 	struct sim_config config = world_usual_config();
 
 	script_run(&config, script);
+	config = world_pair_config();
+	script_run(&config, script);
 }
 
 static bool
 standby_has_address(void)
 {
-	return cast.standbys[0]->has_address || cast.standbys[1]->has_address;
+	EACH_IN (node, world.members & ~cast.primary->bit)
+		if (node->has_address)
+			return true;
+	return false;
 }
 
 static void
