@@ -16,6 +16,7 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "gauss/files/backup_label.h"
+#include "gauss/files/mot_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
@@ -259,15 +260,6 @@ verify(const struct backup_attempt *attempt, struct why *why)
 }
 
 static bool
-suits_mot(const struct instance *owner, struct why *why)
-{
-	static char text[256 * 1024];
-
-	return owner_file_read(owner, "mot.conf", text, sizeof(text)) < 0 ||
-	       backup_mot_suits_conf(text, why);
-}
-
-static bool
 try_backup(struct backup_attempt *attempt, struct why *why)
 {
 	const struct instance *owner = &attempt->storage->owner;
@@ -285,7 +277,7 @@ backup_make(const struct backup_storage *storage,
 {
 	struct backup_attempt attempt = { .storage = storage, .facts = facts };
 
-	if (!suits_mot(&storage->owner, why))
+	if (!mot_files_are_supported(&storage->owner, why))
 		return false;
 	if (facts->config.options.full_days <= 1)
 		return try_backup(&attempt, why);

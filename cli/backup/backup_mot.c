@@ -11,31 +11,9 @@
 #include <sys/stat.h>
 
 #include "gauss/files/small_file.h"
-#include "lib/text.h"
 #include "lib/why.h"
 
 #define NO_CHECKPOINT UINT64_MAX
-#define SETTING       "checkpoint_dir"
-
-bool
-backup_mot_suits_conf(const char *text, struct why *why)
-{
-	struct text_line line;
-
-	while (text_next_line(&text, &line)) {
-		const char *at = line.at + strspn(line.at, " \t");
-
-		if (strncmp(at, SETTING, strlen(SETTING)) != 0)
-			continue;
-		at += strlen(SETTING);
-		at += strspn(at, " \t");
-		if (*at == '=' &&
-		    strchr("#\r\n", at[strspn(at, "= \t'\"")]) == NULL)
-			return why_fail(why,
-			    "a backup would lack the MOT tables, because mot.conf sets checkpoint_dir: keep MOT's files in the data directory");
-	}
-	return true;
-}
 
 /*
  * Returns true if the backup has all files of MOT's checkpoint with this id. An

@@ -2,8 +2,7 @@
 /*
  * backup_mot.h - finds backups that lack the memory-optimized tables (MOT).
  *
- * MOT stores its tables in the directory chkpt_ID, which mot.ctrl names. Each
- * checkpoint writes a new such directory and deletes the former one.
+ * Each checkpoint replaces their files: gauss/files/mot_files.h.
  * gs_probackup lists the files once, skips those that vanish, and still reports
  * the backup as valid.
  */
@@ -13,10 +12,6 @@
 #include <stdbool.h>
 
 struct why;
-
-/* Returns false and sets *why if this text of mot.conf moves MOT's files to
- * another directory.  Pure. */
-bool backup_mot_suits_conf(const char *text, struct why *why);
 
 /*
  * Returns false and sets *why if the backup in this directory of the catalog

@@ -17,6 +17,7 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/progress.h"
 #include "gauss/files/file_system.h"
+#include "gauss/files/mot_files.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
 #include "gauss/wal/wal_files.h"
@@ -88,7 +89,8 @@ show(const struct backup_storage *storage, struct json *json, struct why *why)
 {
 	struct backup_archiving archiving;
 
-	if (!backup_storage_read_archiving(storage, &archiving, why))
+	if (!mot_files_are_supported(&storage->owner, why) ||
+	    !backup_storage_read_archiving(storage, &archiving, why))
 		return false;
 	envelope_add_members(json, &data_table,
 	    &(struct part_data){ .has_data = true,

@@ -18,19 +18,24 @@
 #define SQL_MAX  1024
 /* The SQLSTATE for a materialized view that was never filled. */
 #define NOT_POPULATED "55000"
+/* relkind of a table, a materialized view and a foreign table. */
+#define TABLE_KINDS "rmf"
 
 /*
  * Selects the next 1000 relations after a given OID. The tables in the schema
  * cstore, like TOAST tables and indexes, are verified with the table that owns
  * them. Unlogged and temporary tables are skipped, because a recovery empties
- * them.
+ * them. Of the foreign tables only those of MOT have their rows in the backup.
  */
-#define RELATIONS                                                                      \
-	"select c.oid, c.oid::regclass::text, c.relkind from pg_class c "              \
-	"join pg_namespace n on n.oid = c.relnamespace "                               \
-	"where c.oid > %lu::oid and c.relpersistence = 'p' and n.nspname <> 'cstore' " \
-	"and (c.relkind in ('r', 'm') or c.oid in (select indexrelid from pg_index "   \
-	"join pg_class v on v.oid = indrelid where v.relkind = 'm')) "                 \
+#define RELATIONS                                                                       \
+	"select c.oid, c.oid::regclass::text, c.relkind from pg_class c "               \
+	"join pg_namespace n on n.oid = c.relnamespace "                                \
+	"where c.oid > %lu::oid and c.relpersistence = 'p' and n.nspname <> 'cstore' "  \
+	"and (c.relkind in ('r', 'm') or c.oid in (select indexrelid from pg_index "    \
+	"join pg_class v on v.oid = indrelid where v.relkind = 'm') "                   \
+	"or c.oid in (select ftrelid from pg_foreign_table "                            \
+	"join pg_foreign_server s on s.oid = ftserver "                                 \
+	"join pg_foreign_data_wrapper w on w.oid = srvfdw where fdwname = 'mot_fdw')) " \
 	"order by c.oid limit 1000"
 
 struct verification {
@@ -70,13 +75,14 @@ run_on(struct verification *state, const char *before, const char *name,
 static bool
 read_relation(struct verification *state, const char *name, char kind)
 {
-	if ((kind == 'r' || kind == 'm') &&
+	if (strchr(TABLE_KINDS, kind) != NULL &&
 	    !run_on(state, "select count(*) from", name, "") &&
-	    (kind == 'r' ||
+	    (kind != 'm' ||
 		strcmp(session_sqlstate(state->session), NOT_POPULATED) != 0))
 		return false;
-	if (kind != 'm' && !run_on(state, "analyze verify fast", name,
-			       kind == 'r' ? " cascade" : ""))
+	if (kind != 'm' && kind != 'f' &&
+	    !run_on(state, "analyze verify fast", name,
+		kind == 'r' ? " cascade" : ""))
 		return false;
 	restore_result_follow_log(&state->server, &state->log);
 	why_set(&state->failure, "%s", state->log.damage);
@@ -92,7 +98,7 @@ visit_relation(void *context, const char *const columns[])
 	if (columns[0] == NULL || columns[1] == NULL || columns[2] == NULL)
 		return false;
 	state->last_oid = strtoul(columns[0], NULL, 10);
-	state->counts->ntables += strchr("rm", columns[2][0]) != NULL;
+	state->counts->ntables += strchr(TABLE_KINDS, columns[2][0]) != NULL;
 	phrase_set(position, sizeof(position),
 	    "reading table %u, in the database %.64s", state->counts->ntables,
 	    state->database);

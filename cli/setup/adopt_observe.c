@@ -18,6 +18,7 @@
 #include "cli/setup/vip_address.h"
 #include "cli/tool.h"
 #include "fencing/watchdog_survey.h"
+#include "gauss/files/mot_files.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
@@ -568,7 +569,8 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 		*why = ret_facts->start_defect;
 		return false;
 	}
-	if (!find_nodes(ret_facts, why))
+	if (!mot_files_are_supported(&ret_facts->instance, why) ||
+	    !find_nodes(ret_facts, why))
 		return false;
 	query_server(ret_facts);
 	(void)server_settings_read(&ret_facts->instance, &settings);

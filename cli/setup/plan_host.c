@@ -13,6 +13,7 @@
 
 #include "cli/cluster/corosync_settings.h"
 #include "cli/items.h"
+#include "gauss/files/mot_files.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
@@ -132,7 +133,8 @@ plan_host_observe(const char *datadir, struct plan_host *ret_local)
 	/* Ignore a failure: datadir need not exist on this host. */
 	(void)owner_find(datadir, &owner);
 	find_gausshome(&owner, ret_local);
-	(void)instance_storage_is_supported(&owner, &ret_local->unsupported);
+	if (instance_storage_is_supported(&owner, &ret_local->unsupported))
+		(void)mot_files_are_supported(&owner, &ret_local->unsupported);
 	plan_host_read_cluster(ret_local);
 }
 

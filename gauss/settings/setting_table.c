@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "gauss/files/mot_files.h"
 #include "lib/text.h"
 
 #define KB 1024.0
@@ -171,6 +172,23 @@ judge_torn_pages(const struct subject *at, struct why *why)
 	return strcmp(at->name, needed) == 0 && conf_value_is_off(at->text)
 		   ? HARM_RISK
 		   : HARM_NONE;
+}
+
+static enum harm_grade
+judge_incremental(const struct subject *at, struct why *why)
+{
+	why_set(why,
+	    "the server does not start with it while there are MOT tables; drop them and run CHECKPOINT first");
+	return conf_value_is_on(at->text) && at->facts->has_mot_tables
+		   ? HARM_FATAL
+		   : HARM_NONE;
+}
+
+static enum harm_grade
+judge_mot_conf(const struct subject *at, struct why *why)
+{
+	why_set(why, MOT_FILES_ELSEWHERE);
+	return at->facts->has_mot_elsewhere ? HARM_FAULT : HARM_NONE;
 }
 
 static enum harm_grade
@@ -389,7 +407,9 @@ static const struct setting_row rows[] = {
 	    .safe = "on", RESTART, SAFE_ON },
 	{ "full_page_writes", "on", .judge = judge_torn_pages, .safe = "on",
 	    SAFE_ON },
-	{ "enable_incremental_checkpoint", .fallback = "on" },
+	{ "enable_incremental_checkpoint", "on", .judge = judge_incremental,
+	    .safe = "off", RESTART },
+	{ "mot_config_file", "mot.conf", .judge = judge_mot_conf },
 	{ "zero_damaged_pages", KEEP_OFF(HARM_FAULT,
 	    "the rows of a damaged page are discarded, although another node may have them"),
 	    SAFE_OFF },

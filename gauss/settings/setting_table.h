@@ -37,6 +37,7 @@ struct setting_facts {
 	bool knows_huge_pages;
 	double huge_bytes; /* total of the huge pages of the configured size */
 	unsigned nstandbys, nslots;
+	bool has_mot_tables, has_mot_elsewhere; /* see mot_files.h */
 };
 
 /*

@@ -9,6 +9,7 @@
 #include <sys/sysinfo.h>
 #include <unistd.h>
 
+#include "gauss/files/mot_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/settings/setting_table.h"
@@ -123,5 +124,11 @@ setting_table_observe(const struct instance *instance, const char *file,
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	conf_walk(instance, file, assign_entry, ret_facts);
 	ret_facts->nslots = count_slots(instance->datadir);
+	ret_facts->has_mot_tables = mot_files_have_tables(instance);
+	ret_facts->has_mot_elsewhere =
+	    conf_value_is_off(setting_table_text(
+		ret_facts, "enable_incremental_checkpoint")) &&
+	    mot_files_are_elsewhere(
+		instance, setting_table_text(ret_facts, "mot_config_file"));
 	observe_host(ret_facts);
 }

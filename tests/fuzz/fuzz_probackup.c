@@ -3,10 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/backup/backup_mot.h"
 #include "cli/backup/probackup.h"
 #include "gauss/files/backup_label.h"
-#include "lib/why.h"
+#include "gauss/files/mot_files.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -15,7 +14,6 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	char *text = calloc(1, size + 1);
 	struct probackup_report report = { 0 };
-	struct why why;
 
 	if (text == NULL)
 		return 0;
@@ -24,7 +22,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	/* The id becomes a part of a path. */
 	if (strpbrk(report.id, "./") != NULL)
 		abort();
-	(void)backup_mot_suits_conf(text, &why);
+	(void)mot_files_conf_moves(text);
 	(void)decide_label_is_of_probackup(text);
 	free(text);
 	return 0;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* backup_make() with a script in the place of gs_probackup. */
 #include "cli/backup/backup_make.h"
-#include "cli/backup/backup_mot.h"
 #include "cli/backup/backup_storage.h"
 #include "cli/backup/decide_backup.h"
 #include "cli/backup/probackup.h"
@@ -79,16 +78,6 @@ a_backup_needs_the_whole_checkpoint_of_mot(void)
 }
 
 static void
-mot_must_keep_its_files_in_the_data_directory(void)
-{
-	CHECK(backup_mot_suits_conf(
-	    "#checkpoint_dir = /mot\ncheckpoint_dir =\n"
-	    "checkpoint_dir = '' # default\ncheckpoint_dir",
-	    &why));
-	CHECK(!backup_mot_suits_conf("a = 1\n checkpoint_dir=/mot", &why));
-}
-
-static void
 a_tablespace_that_was_created_meanwhile_fails_the_backup(void)
 {
 	CHECK(!makes("echo '16384 /srv/space' >tablespace_map\n"));
@@ -114,6 +103,5 @@ the_positions_of_both_releases_are_read(void)
 
 CHECK_CASES(the_first_error_is_reported_amid_megabytes_of_progress,
     a_full_disk_is_named, a_backup_needs_the_whole_checkpoint_of_mot,
-    mot_must_keep_its_files_in_the_data_directory,
     a_tablespace_that_was_created_meanwhile_fails_the_backup,
     the_positions_of_both_releases_are_read)
