@@ -38,6 +38,9 @@ finding_pages_print(const char *id, FILE *out)
 	output_line(out, row->meaning);
 	if (row->remedy[0] != '\0')
 		output_line_format(out, "What to do: %s", row->remedy);
+	else
+		output_line(out,
+		    "What to do: Run gaussha check. The remedy depends on the cause, and is printed below the finding.");
 	return true;
 }
 

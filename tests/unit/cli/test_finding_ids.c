@@ -11,6 +11,7 @@
 #include "cli/check/check_facts.h"
 #include "cli/status/metrics_text.h"
 #include "cli/status/status_table.h"
+#include "cli/terminal/finding_pages.h"
 #include "keeper/features/status/findings_json.h"
 #include "lib/json.h"
 #include "tests/unit/check.h"
@@ -228,7 +229,20 @@ both_pages_explain_exactly_these_ids(void)
 	}
 }
 
-CHECK_CASES(ids_are_unique_and_fit, status_shows_each_finding_of_the_keeper,
+static void
+the_help_for_each_id_says_what_to_do(void)
+{
+	for (enum finding_id id = 0; id < FINDING_IDS_COUNT; id++) {
+		FILE *out = fmemopen(text, sizeof(text), "w");
+
+		CHECK(finding_pages_print(finding_kind(id)->id, out));
+		fclose(out);
+		expect(id, "the help", strstr(text, "\nWhat to do: ") != NULL);
+	}
+}
+
+CHECK_CASES(the_help_for_each_id_says_what_to_do, ids_are_unique_and_fit,
+    status_shows_each_finding_of_the_keeper,
     the_metrics_have_each_finding_of_the_keeper,
     an_alert_covers_each_fault_and_warning,
     check_shows_each_finding_for_which_it_has_no_rule,
