@@ -323,10 +323,26 @@ class Create(unittest.TestCase):
                 4 * "enabled\n")
 
     @pytest.mark.release
-    def test_a_node_is_added_and_removed_behind_the_firewall(self):
-        """By the commands of doc/replace-node.md."""
+    def test_a_database_that_is_there_gets_standbys_and_one_more_behind_the_firewall(self):
         self.bare(4, firewall=True)
-        self.make("n1", "n2", "n3")
+        self.give_standbys_to_a_database()
+        self.add_and_remove_a_node()
+
+    def give_standbys_to_a_database(self):
+        database.create(self.lab, "n1")
+        self.own("gs_guc", "set", "-c", f"port={database.PORT}",
+                 "-c", "unix_socket_directory='/tmp'")
+        self.own("gs_ctl", "start", "-M", "primary")
+        self.sql("n1", "create table kept (what text)", "insert into kept values ('a row')")
+        self.assertIn("without replconninfo", self.create("n1", "n2", "n3").stdout)
+        self.own("gs_ctl", "stop")
+        self.make("n1", "n2", "n3", answer="yes\n")
+        self.assertEqual(self.sql("n3", "select what from kept"), "a row")
+        for node in ("n1", "n3"):
+            self.assertEqual(self.sql(node, "show enable_thread_pool"), "on", node)
+
+    def add_and_remove_a_node(self):
+        """By the commands of doc/replace-node.md."""
         self.wait_closed("n2")
         self.assertFalse(firewalld.reaches(self.lab, "n4", "n2", PCSD_PORT))
         for command in (f"pcs host auth n4 addr={address('n4')} -u hacluster <{SECRET_FILE}",
@@ -379,21 +395,6 @@ class Create(unittest.TestCase):
         self.assertEqual(self.stage.postmaster("n1"), server)
         self.assertNotRegex(self.checked("n1"), "sync_least|sync_standbys|quorum enable")
         self.assert_sound()
-
-    @pytest.mark.release
-    def test_a_database_that_is_there_gets_standbys_and_loses_no_row(self):
-        self.bare(3)
-        database.create(self.lab, "n1")
-        self.own("gs_guc", "set", "-c", f"port={database.PORT}",
-                 "-c", "unix_socket_directory='/tmp'")
-        self.own("gs_ctl", "start", "-M", "primary")
-        self.sql("n1", "create table kept (what text)", "insert into kept values ('a row')")
-        self.assertIn("without replconninfo", self.create("n1", "n2", "n3").stdout)
-        self.own("gs_ctl", "stop")
-        self.make("n1", "n2", "n3", answer="yes\n")
-        self.assertEqual(self.sql("n3", "select what from kept"), "a row")
-        for node in ("n1", "n3"):
-            self.assertEqual(self.sql(node, "show enable_thread_pool"), "on", node)
 
     def own(self, *command):
         """One of openGauss's programs, about the instance of n1."""
