@@ -217,7 +217,7 @@ class Create(unittest.TestCase):
     @pytest.mark.release
     def test_two_hosts_and_the_gateway_after_what_stood_against_it(self):
         """Nothing is done before everything is well, and what failed is gone on with."""
-        self.bare(2)
+        self.bare(2, firewall=True)
         for words, said in ((("n1", "n9"), "n9: "), (("n2", "client"), "not among them"),
                             (("n1", "n2", "--vip", f"{address('n2')}/24"), "own address of n2"),
                             (("n1", "n2", "--vip", f"{address('gateway')}/24"), "in use")):
@@ -238,8 +238,7 @@ class Create(unittest.TestCase):
         self.assertIn("a cluster exists already on n2", self.refused("n1", "n2"))
         self.on("n1", "test ! -e /etc/corosync/corosync.conf")
         self.on("n2", "pcs cluster destroy")
-        stopped = self.create("n1", "n2", "--password-file", SECRET_FILE, "--apply", "--yes")
-        self.assertEqual(stopped.returncode, 1, "gs_initdb may not write there")
+        self.assert_a_failed_command_leaves_nodes_that_boot_and_close_pcsd()
         self.on("n1", f"chown omm: /var/lib/opengauss && chmod a-x {GS_GUC}")
         self.refused("n1", "n2")
         self.on("n1", f"test -e {database.DATADIR}/PG_VERSION && chmod a+x {GS_GUC}")
@@ -266,6 +265,27 @@ class Create(unittest.TestCase):
         self.assertEqual([line for line in typed if line[0] != "#"], [
             "pcs cluster enable --all", "pcs cluster start --all --wait=60",
             "pcs resource enable vip"])
+
+    def assert_a_failed_command_leaves_nodes_that_boot_and_close_pcsd(self):
+        """It fails twice, because gs_initdb may not write."""
+        self.assertTrue(firewalld.reaches(self.lab, "client", "n2", PCSD_PORT))
+        self.assertIn("gs_initdb -D", self.refused("n1", "n2"))
+        for node in self.lab.nodes():
+            self.wait_closed(node)
+        self.assertNotIn("firewall-cmd", self.on("n2", "gaussha prepare"))
+        self.on("n2", "firewall-cmd --reload")
+        self.assertFalse(firewalld.reaches(self.lab, "client", "n2", PCSD_PORT))
+        self.assertNotRegex(self.checked("n2"), "at boot|2224")
+        self.on("n1", "pcs cluster disable --all")
+        self.on("n2", "firewall-cmd --add-service=high-availability")
+        said = self.checked("n2")
+        self.assertRegex(said, "warning +host +this node does not start corosync and pacemaker")
+        self.assertRegex(said, "warning +host .* every host can reach pcsd at 2224/tcp")
+        self.assertIn("gs_initdb -D", self.refused("n1", "n2"))
+        for node in self.lab.nodes():
+            self.assertEqual(self.on(
+                node, "systemctl is-enabled corosync pacemaker corosync-qdevice gausshad"),
+                4 * "enabled\n")
 
     def test_no_database_is_made_where_data_may_exist(self):
         """Another node has it, or a disk that is not mounted."""
@@ -297,30 +317,6 @@ class Create(unittest.TestCase):
     def wait_closed(self, node):
         self.lab.wait_until(lambda: not firewalld.reaches(self.lab, "client", node, PCSD_PORT),
                             CLOSED_S, f"the client does not reach pcsd of {node}", 0.5)
-
-    @pytest.mark.release
-    def test_a_repeated_command_leaves_nodes_that_boot_and_close_pcsd(self):
-        """Without a database, which takes long: gs_initdb may not write."""
-        self.bare(2, firewall=True)
-        self.assertTrue(firewalld.reaches(self.lab, "client", "n2", PCSD_PORT))
-        self.on("n1", "chown root: /var/lib/opengauss")
-        self.assertIn("gs_initdb -D", self.refused("n1", "n2"))
-        for node in self.lab.nodes():
-            self.wait_closed(node)
-        self.assertNotIn("firewall-cmd", self.on("n2", "gaussha prepare"))
-        self.on("n2", "firewall-cmd --reload")
-        self.assertFalse(firewalld.reaches(self.lab, "client", "n2", PCSD_PORT))
-        self.assertNotRegex(self.checked("n2"), "at boot|2224")
-        self.on("n1", "pcs cluster disable --all")
-        self.on("n2", "firewall-cmd --add-service=high-availability")
-        said = self.checked("n2")
-        self.assertRegex(said, "warning +host +this node does not start corosync and pacemaker")
-        self.assertRegex(said, "warning +host .* every host can reach pcsd at 2224/tcp")
-        self.assertIn("gs_initdb -D", self.refused("n1", "n2"))
-        for node in self.lab.nodes():
-            self.assertEqual(self.on(
-                node, "systemctl is-enabled corosync pacemaker corosync-qdevice gausshad"),
-                4 * "enabled\n")
 
     @pytest.mark.release
     def test_a_database_that_is_there_gets_standbys_and_one_more_behind_the_firewall(self):
