@@ -12,25 +12,29 @@ WHOLE_S, SYNC_S = 150, 40
 EXPIRED_S, FAILURE_TIMEOUT_S = 100, 15
 
 
-def is_at_rest(arena):
-    """Every node reaches its coordinator, and that is idle.  After a partition, crm_mon may name
+def is_at_rest(arena, absent):
+    """Every member reaches its coordinator, and that is idle.  After a partition, crm_mon may name
     a former coordinator."""
     def crmadmin(node, *words):
         return arena.lab.exec_(node, "crmadmin", *words, timeout=5, check=True).stdout.strip()
     try:
         return all("S_IDLE" in crmadmin(node, "--status", crmadmin(node, "--dc_lookup").rpartition(" ")[2])
-                   for node in arena.names)
+                   for node in arena.names if node not in absent)
     except LabError:
         return False
+
+
+def wait_whole(arena, absent=()):
+    # Until Pacemaker has dealt with the last fault, the cluster may look whole.
+    arena.wait(lambda: is_at_rest(arena, absent), WHOLE_S, "Pacemaker has nothing left to do")
+    arena.wait_whole(WHOLE_S, absent)
 
 
 def check(arena, now):
     """Findings; empty when the cluster has healed by itself."""
     found = []
     try:
-        # Until Pacemaker has dealt with the last fault, the cluster may look whole.
-        arena.wait(lambda: is_at_rest(arena), WHOLE_S, "Pacemaker has nothing left to do")
-        arena.wait_whole(WHOLE_S)
+        wait_whole(arena)
     except LabError as error:
         return [Finding("not healed", f"{WHOLE_S} s after the last heal it is not so that "
                         f"{str(error).partition('that ')[2]}: {state(arena)}", now())]

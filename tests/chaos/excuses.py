@@ -7,7 +7,7 @@ the injected faults, and Pacemaker's log.  No line that GaussHA has logged is re
 import dataclasses
 import re
 
-from tests.chaos.faults import HalfBuilt
+from tests.chaos.faults import DamagedWal, HalfBuilt
 from tests.chaos.history import NEVER
 from tests.chaos.marks import has_power
 
@@ -17,7 +17,7 @@ LOST_RESULT = "Pacemaker waits for a lost result from"
 LOST_FENCING = "Pacemaker waits for a lost request to fence"
 LOST_SYNC = "Pacemaker waits for the CIB of a lost node on"
 SOLE_COPY = "no standby has the WAL of"
-HALF_BUILT = "a half-built standby needs its source"
+HALF_BUILT = "a half-built or damaged standby needs its source"
 # The seconds for which each kind is excused in one silence; README.md has the reasons.
 CAPS_S = {START: 5, BUILD: 20, LOST_RESULT: 80, LOST_FENCING: 72, LOST_SYNC: 30, SOLE_COPY: 60, HALF_BUILT: 60}
 # With these, the wait is for a node that a fault keeps away.
@@ -136,7 +136,7 @@ def half_built(faults, replies, marks):
     """A standby whose data a fault has destroyed cannot tell what it had acknowledged.  It needs
     its primary until its build is complete, or until another node is promoted."""
     for one in faults:
-        if isinstance(one.fault, HalfBuilt) and one.fault.has_struck:
+        if isinstance(one.fault, (HalfBuilt, DamagedWal)) and one.fault.has_struck:
             node, primary = one.fault.node, one.fault.primary
             ends = [build.ended for build in builds(marks) if build.node == node]
             ends += [op.ended for op in replies if op.role == "primary" and op.node != primary]

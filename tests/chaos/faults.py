@@ -6,6 +6,7 @@ more than it was told in `detail`; heal() undoes what can be undone; nodes that
 are off are switched on by nemesis.py.  Neither waits for the cluster.  `fences`: whether the cluster may fence for it.
 """
 import contextlib
+import glob
 import math
 import os
 import re
@@ -15,6 +16,7 @@ import time
 from tests.harness import database
 from tests.harness.new_hosts import COROSYNC_CONF
 from tests.harness.stage import LabError
+from tests.lab.disk import Frozen
 from tests.lab.switch import NETS
 
 EXEC_S, CHANGE_S = 5, 120
@@ -32,6 +34,7 @@ class Fault:
     ends_with_boot = True   # of its node
     dwell = (1.0, 12.0)     # seconds until it is healed
     longest_s = math.inf    # then it is healed, whatever the plan says
+    needs_whole = False     # the plan pauses until all faults are healed and all members serve
 
     def __init__(self, lab, node, dice, primary=None):
         self.lab, self.node, self.dice, self.primary = lab, node, dice, primary
@@ -484,10 +487,59 @@ class HalfBuilt(Fault):
         self.postmaster("KILL")
 
 
+class DamagedWal(PowerOff):
+    """A power cut leaves a standby's WAL files empty.  In a whole cluster the primary has all of it."""
+    word, needs_whole = "WAL damaged", True
+    has_struck = False
+
+    def strike(self):
+        self.lab.freeze(self.node)
+        files = glob.glob(f"/proc/{self.booted}/root{database.DATADIR}/pg_xlog/0000*")
+        for path in files:
+            os.truncate(path, 0)
+        self.has_struck = bool(files)
+        super().strike()
+        if not files:
+            raise LabError(f"{self.node} has no WAL files")
+
+
+class DiskStall(Fault):
+    """The storage that all nodes share stalls, for longer than a primary may fail its monitors."""
+    word, fences, ends_with_boot, needs_whole = "all disks stall", False, False, True
+    dwell = (35.0, 40.0)
+
+    def __init__(self, *args):
+        super().__init__(*args)
+        self.thaws = contextlib.ExitStack()
+
+    def strike(self):
+        self.detail = "on all nodes"
+        for node in [self.node, *self.others()]:
+            self.thaws.callback(Frozen(self.lab, node).thaw)
+
+    def heal(self):
+        self.thaws.close()
+
+    def harms(self, _nodes):
+        return True
+
+
+class Backup(Fault):
+    """No fault, but a backup for others to meet.  backups.py waits for its end."""
+    word, fences, lasts = "backup", False, False
+    dwell, command = (0.1, 0.1), None
+
+    def strike(self):
+        self.command = self.lab.popen(self.node, "gaussha", "backup", "now", stderr=subprocess.STDOUT)
+
+    def harms(self, _nodes):
+        return False
+
+
 class NodeChange(Fault):
     """The steps of pcs cluster node remove or add, without pcsd, which needs minutes on a busy
     host.  They need all members, and the plan pauses meanwhile."""
-    fences, lasts = False, False
+    fences, lasts, needs_whole = False, False, True
 
     def run(self, node, *command, **options):
         return self.lab.exec_(node, *command, timeout=CHANGE_S, check=True, **options).stdout
@@ -550,5 +602,8 @@ WEIGHTS = {
 }
 # Only in a run that is long enough for them; they go on beside the others.
 LASTING = {LastingOneWay: 5, Thinned: 4}
-BY_NAME = {kind.__name__: kind for kind in (*WEIGHTS, *LASTING, HalfBuilt, LyingFence, Abandoned,
-                                       Misjudged, NodeRemoval, NodeAddition)}
+# These are added to a long run.  WAL is damaged once, because a node waits for an administrator
+# if its data is damaged again.
+OF_STORAGE = (Backup, Backup, DamagedWal, DiskStall)
+BY_NAME = {kind.__name__: kind for kind in (*WEIGHTS, *LASTING, *OF_STORAGE, HalfBuilt, LyingFence,
+                                            Abandoned, Misjudged, NodeRemoval, NodeAddition)}

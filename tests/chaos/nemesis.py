@@ -6,7 +6,7 @@ import re
 import time
 
 from tests.chaos.arena import now_us
-from tests.chaos.faults import Network, NodeChange, NodeRemoval
+from tests.chaos.faults import DiskStall, Network, NodeChange, NodeRemoval
 from tests.chaos.history import NEVER
 from tests.chaos.schedule import AIM_S, BY_NAME
 from tests.harness import database
@@ -63,7 +63,7 @@ class Sayings:
 class Nemesis:
     """seen: tells who serves, and what names it has, from what clients saw: the
     cluster is not asked.  silent_s(): the length of the present silence.  wait_members(absent):
-    returns when all other nodes serve."""
+    returns when all other nodes serve, and Pacemaker is idle."""
 
     def __init__(self, lab, plan, dice, seen, silent_s=lambda: 0, wait_members=None):
         self.silent_s, self.wait_members = silent_s, wait_members
@@ -78,8 +78,8 @@ class Nemesis:
         try:
             for strike in self.plan:
                 self.heal_until(begun + strike.at)
-                if issubclass(BY_NAME[strike.kind], NodeChange):
-                    self.change_nodes(strike)
+                if BY_NAME[strike.kind].needs_whole:
+                    self.strike_whole(strike)
                     begun = time.monotonic() - strike.at
                     continue
                 if strike.aim:
@@ -95,19 +95,37 @@ class Nemesis:
         finally:
             lines.close()
 
-    def change_nodes(self, strike):
-        """LabError if the command fails."""
+    def strike_whole(self, strike):
+        """LabError if the fault fails."""
         self.heal_all()
         self.wait_members(self.removed)
-        node = self.target(strike.role, None)
+        kind, node = BY_NAME[strike.kind], self.target(strike.role, None)
+        if issubclass(kind, NodeChange):
+            self.change_nodes(strike, node)
+        elif kind is DiskStall:
+            self.stall(strike, node)
+        else:
+            self.strike_node(strike, node)
+        if self.done[-1].error:
+            raise LabError(self.done[-1].error)
+
+    def stall(self, strike, node):
+        """No other fault comes until the cluster is whole again, so none can explain a stop of the primary."""
+        try:
+            done = self.strike_node(strike, node)
+            if not done.error:
+                self.rest(done.fault.until)
+        finally:
+            self.heal(self.done[-1])
+        self.wait_members(self.removed)
+
+    def change_nodes(self, strike, node):
         is_removal = BY_NAME[strike.kind] is NodeRemoval
         if is_removal:
             self.removed.append(node)
         done = self.strike_node(strike, node)
         self.heal(done)
-        if done.error:
-            raise LabError(done.error)
-        if not is_removal:
+        if not is_removal and not done.error:
             self.removed.remove(node)
 
     def await_line(self, lines, words):

@@ -6,8 +6,9 @@ import random
 import shutil
 import time
 
-from tests.chaos import (check_address, check_effort, check_findings, check_pool, checker, ending,
-                         excuses, history, logtime, missing, rebuilds, report, schedule, survival)
+from tests.chaos import (backups, check_address, check_effort, check_findings, check_pool, check_storage,
+                         checker, ending, excuses, history, logtime, missing, rebuilds, report, schedule,
+                         survival)
 from tests.chaos.arena import CHECKOUT, TOTAL, Arena, now_us
 from tests.chaos.faults import Links, Misjudged
 from tests.chaos.lookout import DataLookout
@@ -72,6 +73,11 @@ def needless_fencing(faults, marks):
     return found
 
 
+def epoch_us():
+    """The Unix time at which the clients' clock was 0."""
+    return time.time_ns() // 1000 - now_us()
+
+
 def are_two_clusters(faults, at):
     return any(isinstance(one.fault, Misjudged) and one.begun <= at <= (one.healed or at)
                for one in faults)
@@ -90,6 +96,7 @@ class Chaos:
         self.loaded, self.pool, self.lookout = loaded, None, None
         self.pulse = history.Pulse(self.arena.journal)
         self.findings, self.error = [], ""
+        self.has_backups, self.restored = any(one.kind == "Backup" for one in self.plan), []
         self.begun = self.struck = self.ended = 0
 
     def run(self):
@@ -101,12 +108,14 @@ class Chaos:
             self.arena.set_up()
             nemesis = Nemesis(self.arena.lab, self.plan, random.Random(self.seed),
                               lambda: last_seen(self.arena.journal), self.silent_s,
-                              lambda absent: self.arena.wait_whole(ending.WHOLE_S, absent))
+                              lambda absent: ending.wait_whole(self.arena, absent))
             with (DataLookout(self.arena.lab, self.arena.addresses) as self.lookout,
                   Button(self.arena.lab, nemesis.holds), Reader(self.arena, nemesis.removed) as reader,
                   contextlib.ExitStack() as clients):
                 try:
                     self.begin_clients(clients)
+                    if self.has_backups:
+                        backups.set_up(self.arena)
                     self.begun = now_us()
                     self.cause_faults(nemesis)
                     self.recover(nemesis, reader)
@@ -123,12 +132,14 @@ class Chaos:
 
     def judge(self, faults, lookout, reader):
         ops, logs, marks = history.read(self.arena.journal), self.arena.lab.logs(), lookout.all_marks()
-        clock = time.gmtime().tm_year, time.time_ns() // 1000 - now_us()
+        clock = time.gmtime().tm_year, epoch_us()
         lines = list(logtime.timed(logs, *clock))
         self.findings += check_address.check(
             [one for one in lookout.sightings if not are_two_clusters(faults, one.at)], lookout.marks)
         self.findings += needless_fencing(faults, lookout.marks)
         self.findings += check_findings.check(reader.readings, [(one.begun, one.healed) for one in faults])
+        self.findings += check_storage.check_stalls(faults, marks, self.ended)
+        self.findings += check_storage.check_backups(self.restored, ops, TOTAL)
         unreadable = rebuilds.unreadable(lines, marks, faults)
         self.findings += checker.check(
             ops, TOTAL, samples(ops), (unreadable, rebuilds.displaced(ops, marks, faults)),
@@ -164,6 +175,9 @@ class Chaos:
         found = ending.check(arena, now_us)
         if not found:
             reader.end_when_calm()
+        if not found and self.has_backups:
+            self.restored = backups.restore_all(arena, nemesis.done, epoch_us())
+            self.told(f"  seed {self.seed}: {len(self.restored)} valid backups were tried")
         if (not found and self.duration >= schedule.LONG_RUN_S and arena.count > 2
                 and arena.ends_with_survival):
             self.told(f"  seed {self.seed}: all is well; now all but one are lost")

@@ -9,7 +9,7 @@ import dataclasses
 import random
 
 from tests.chaos import faults, region_faults
-from tests.chaos.faults import LASTING, WEIGHTS
+from tests.chaos.faults import LASTING, OF_STORAGE, WEIGHTS
 from tests.chaos.history import NEVER
 
 BY_NAME = {**faults.BY_NAME, **region_faults.BY_NAME}
@@ -47,6 +47,8 @@ BEGIN_S, AIM_S = 4.0, 15.0
 LONG_RUN_S = 240.0
 # Three nodes remain after a removal, so the cluster needs no quorum device.
 CHANGE_NODES = 4
+# The faults of the storage heal all others and lengthen a run, so every seventh seed has none.
+WITHOUT_STORAGE = 7
 
 
 @dataclasses.dataclass(frozen=True)
@@ -78,8 +80,9 @@ def make(seed, duration, regions=False, nodes=3):
         end = max(ends, default=at + 8)
         at = (at + dice.uniform(1, 5) if dice.random() < OVERLAPPING
               else end + dice.uniform(2, 14))
-    if nodes >= CHANGE_NODES and not regions and duration >= LONG_RUN_S:
-        plan += change_of_nodes(dice, plan)
+    if not regions and duration >= LONG_RUN_S:
+        changes = change_of_nodes(dice, plan) if nodes >= CHANGE_NODES else []
+        plan += changes + (storage_faults(dice, plan) if seed % WITHOUT_STORAGE else [])
     return sorted(plan, key=lambda one: one.at)
 
 
@@ -88,6 +91,14 @@ def change_of_nodes(dice, plan):
     removed, added = sorted(dice.sample(sorted({one.at - 0.5 for one in plan if not one.aim}), 2))
     return [Strike(removed, "NodeRemoval", "standby", removed + 0.1),
             Strike(added, "NodeAddition", "removed", added + 0.1)]
+
+
+def storage_faults(dice, plan):
+    """Each comes just before another strike, which so meets the backup or the repair."""
+    moments = dice.sample(sorted({one.at - 0.4 for one in plan if not one.aim}), len(OF_STORAGE))
+    roles = {"Backup": "any", "DamagedWal": "standby", "DiskStall": "primary"}
+    return [Strike(at, kind.__name__, roles[kind.__name__], at + dice.uniform(*kind.dwell))
+            for at, kind in zip(moments, OF_STORAGE)]
 
 
 def clipped(strike, duration):

@@ -185,8 +185,9 @@ def test_the_recovery_before_the_loss_of_a_sole_copy_is_limited_and_charged():
     pytest.param([], [(40, "n3", "primary", 3)], 40, id="another is promoted"),
     pytest.param(build("n1", 21, 29), [], 29, id="it was rebuilt"),
 ])
-def test_a_standby_is_half_built_from_the_fault_on(marks, replies, ended):
-    fault = faults.HalfBuilt(LAB, "n1", None, "n2")
+@pytest.mark.parametrize("kind", [faults.HalfBuilt, faults.DamagedWal])
+def test_a_standby_is_half_built_from_the_fault_on(kind, marks, replies, ended):
+    fault = kind(LAB, "n1", None, "n2")
     struck = [nemesis.Done("", "", 20 * SECOND, fault=fault, lasts=False)]
     assert HALF_BUILT not in [one[0] for one in found((), marks, replies, struck)]
     fault.has_struck = True

@@ -2,14 +2,16 @@
 """A disk of a node's own, which can be full while the host's is not: a file, seen
 as a device while the node is on."""
 import contextlib
+import fcntl
 import os
 import subprocess
 
-from tests.lab.nodefiles import OMM_ID
+from tests.lab.nodefiles import DATA_DIRECTORY, OMM_ID
 from tests.lab.switch import LabError
 from tests.polling import poll
 
 LEFT_S = 20
+FITHAW = 0xC0045878
 
 
 @contextlib.contextmanager
@@ -29,6 +31,28 @@ def attached(path, megabytes):
         yield device
     finally:
         run("losetup", "--detach", device)
+
+
+class Frozen:
+    """Writes to the node's own disk wait until thaw().  Not even a power cut ends a process that
+    waits there, so the host keeps the disk open and can thaw it whatever becomes of the node."""
+
+    def __init__(self, lab, node):
+        # Without a disk of its own, the node would freeze the host's.
+        lab.exec_(node, "sh", "-c", f"findmnt -no SOURCE {DATA_DIRECTORY} | grep -q ^/dev/loop", check=True)
+        self.descriptor = os.open(f"/proc/{lab.need_pid(node)}/root{DATA_DIRECTORY}", os.O_RDONLY)
+        try:
+            lab.exec_(node, "fsfreeze", "--freeze", DATA_DIRECTORY, check=True)
+        except BaseException:
+            with contextlib.suppress(OSError):
+                self.thaw()
+            raise
+
+    def thaw(self):
+        try:
+            fcntl.ioctl(self.descriptor, FITHAW)
+        finally:
+            os.close(self.descriptor)
 
 
 def await_left(path):

@@ -9,10 +9,10 @@ import pytest
 from tests.harness import database
 from tests.harness.healing import Healing, now_ms
 from tests.harness.stage import BUSY_MS, Stage
+from tests.lab.disk import Frozen
 
 pytestmark = pytest.mark.release
 
-DISK = "/var/lib/opengauss"
 AUDITS = f"{database.LOGS}/pg_audit"
 # A silent primary would have failed five monitors by then.
 OUTLAST_MS = 30000
@@ -66,11 +66,9 @@ class Troubles(Healing):
         self.assert_nobody_was_fenced()
 
     def test_all_disks_stall(self):
-        self.on(self.stage.names, f"findmnt -no SOURCE {DISK} | grep -q ^/dev/loop")
         with contextlib.ExitStack() as thaw:
             for node in [self.primary, *self.standbys(self.primary)]:
-                self.on([node], f"fsfreeze --freeze {DISK}")
-                thaw.callback(self.on, [node], f"fsfreeze --unfreeze {DISK}")
+                thaw.callback(Frozen(self.lab, node).thaw)
             self.expect_to_stay("a write to its disk does not finish")
         self.assert_it_has_stayed()
 
