@@ -7,7 +7,7 @@ the injected faults, and Pacemaker's log.  No line that GaussHA has logged is re
 import dataclasses
 import re
 
-from tests.chaos.faults import DamagedWal, HalfBuilt
+from tests.chaos.faults import Crash, DamagedWal, HalfBuilt, PostmasterKill
 from tests.chaos.history import NEVER
 from tests.chaos.marks import has_power
 
@@ -18,6 +18,7 @@ LOST_FENCING = "Pacemaker waits for a lost request to fence"
 LOST_SYNC = "Pacemaker waits for the CIB of a lost node on"
 SOLE_COPY = "no standby has the WAL of"
 HALF_BUILT = "a half-built or damaged standby needs its source"
+KILLED = "the recovery began anew, because a fault killed the primary on"
 # The seconds for which each kind is excused in one silence; README.md has the reasons.
 CAPS_S = {START: 5, BUILD: 20, LOST_RESULT: 80, LOST_FENCING: 72, LOST_SYNC: 30, SOLE_COPY: 60, HALF_BUILT: 60}
 # With these, the wait is for a node that a fault keeps away.
@@ -26,6 +27,8 @@ ABSENCES = (SOLE_COPY, HALF_BUILT)
 RECORDED_US = 3 * 10 ** 6
 # The host sees a change at its next look.
 SEEN_US = 500000
+# A client asks each server for its role five times a second.
+REPLIED_US = 10 ** 6
 
 
 @dataclasses.dataclass(frozen=True)
@@ -142,6 +145,16 @@ def half_built(faults, replies, marks):
             ends += [op.ended for op in replies if op.role == "primary" and op.node != primary]
             yield Excuse(HALF_BUILT, primary, one.begun,
                          min((at for at in ends if at > one.begun), default=NEVER), node)
+
+
+def killed_primaries(faults, ops, begin, end):
+    """{moment: node} of the faults that killed a server which, within this silence, had just replied
+    as the primary."""
+    return {one.begun: one.fault.node for one in faults
+            if isinstance(one.fault, (PostmasterKill, Crash)) and begin + REPLIED_US < one.begun < end
+            and not one.error and any(
+                (op.node, op.role) == (one.fault.node, "primary")
+                and one.begun - REPLIED_US < op.ended <= one.begun for op in ops)}
 
 
 def find(lines, marks, ops, faults):

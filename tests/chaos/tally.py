@@ -74,8 +74,14 @@ def of_silence(run, begin, end):
     moments += [mark[0] for mark in run.marks] + [at for one in found for at in (one.begun, one.ended)]
     cuts = sorted({begin, end, *(at for at in moments if begin < at < end)})
     tally, spent = Tally(), collections.Counter()
+    killed = excuses.killed_primaries(run.faults, run.ops, begin, end)
     raw = counted = 0
     for since, until in zip(cuts, cuts[1:]):
+        if since in killed:
+            # The recovery that was cut short becomes excused time.
+            tally.excused_s += counted / 1e6
+            tally.by_excuse[excuses.KILLED, killed[since]] += counted / 1e6
+            counted = 0
         groups = majorities(since, run.faults, run.marks, run.nodes, run.needed)
         if not groups:
             raw = counted = 0

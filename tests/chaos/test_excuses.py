@@ -201,6 +201,23 @@ def test_a_half_built_standby_is_excused_only_without_its_source():
     assert counted_s(half, 30, 100, off("n2", 30, 90), nodes=("n1", "n2", "n3", "n4", "n5")) == 70
 
 
+@pytest.mark.parametrize("kind, killed_s, reply, expected", [
+    (faults.PostmasterKill, 8, (7.8, "n3", "primary"), (12, 8)),
+    (faults.Crash, 17, (16.8, "n3", "primary"), (17, 17)),
+    (faults.PostmasterKill, 8, (7.8, "n3", "standby"), (20, 0)),
+    (faults.PostmasterKill, 8, (7.8, "n2", "primary"), (20, 0)),
+    (faults.PostmasterKill, 8, (6.5, "n3", "primary"), (20, 0)),
+    (faults.PostmasterKill, 0.2, (0.1, "n3", "primary"), (20, 0)),
+    (faults.KeeperKill, 8, (7.8, "n3", "primary"), (20, 0)),
+])
+def test_a_recovery_begins_anew_only_if_a_fault_kills_its_primary(kind, killed_s, reply, expected):
+    struck = [nemesis.Done("", "", killed_s * SECOND, fault=kind(LAB, "n3", None), lasts=False)]
+    run = silent_run([], 0, 20, struck=struck)
+    run.ops = [history.Op(1, 1, "watch", ended=reply[0] * SECOND, outcome="ok", node=reply[1], role=reply[2])]
+    one, = run.tallies()
+    assert (one.counted_s, one.excused_s, one.raw_s) == (*expected, 20)
+
+
 def test_a_majority_is_counted_among_the_members():
     struck = [nemesis.Done("", "", begun * SECOND, healed * SECOND, fault=kind(LAB, "n4", None), lasts=False)
               for kind, begun, healed in ((faults.NodeRemoval, 10, 15), (faults.NodeAddition, 35, 40))]
