@@ -152,7 +152,7 @@ vm: JOURNAL ?= $(BUILD)/vm/$(if $(POLICY),enforcing-)$(RUN_NAME)
 vm: vm-programs
 	$(Q)$(call resumed,$(PYTEST) tests/vm)
 vm-programs: deps-vm
-	$(Q)$(MAKE) --no-print-directory deb
+	$(Q)$(MAKE) --no-print-directory deb last-release
 	$(Q)$(MAKE) $(IN_PARALLEL) double $(BUILD)/writer $(BUILD)/vm/starve $(BUILD)/vm/slow_clock.so
 
 sanitized:

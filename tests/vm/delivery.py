@@ -5,11 +5,17 @@ import re
 import shutil
 import tempfile
 
+from tests import CHECKOUT
 from tests.vm.system import output
 
 UNPACK = "rm -rf /root/*.deb && tar -xmf /dev/vdb -C /root"
 ARCHIVE = "openGauss-Server-6.0.2-x86_64.tar.bz2"
 UPGRADE = "upgrade/gaussha.deb"
+RELEASED = "released/gaussha.deb"
+
+
+def last_release():
+    return pathlib.Path(CHECKOUT, "tests/compat/releases").read_text(encoding="utf-8").split()[-2]
 
 
 def make_upgrade(package, path):
@@ -29,6 +35,9 @@ def make(build, package, path):
         shutil.copy(package, root)
         shutil.copy(build / "vm/starve", root)
         make_upgrade(package, root / UPGRADE)
+        (root / RELEASED).parent.mkdir()
+        for released in build.glob(f"released/{last_release()}/deb/gaussha_*.deb"):
+            shutil.copy(released, root / RELEASED)
         output("tar", "-cjf", root / ARCHIVE, "-C", build / "double", "./bin", "./etc", "./lib", "./share")
         (root / "password").write_text("secret of pcs\n")
         (root / "password").chmod(0o600)

@@ -119,12 +119,15 @@ class PairCase(Case):
             self.bed.stop()
             self.boot()
 
-    def begin(self):
+    def start_pair(self):
         """Continues with the pair of the previous case, if that has passed."""
         if not all(self.bed.checkpoint(node).exists() for node in network.NODES):
             self.create()
         elif not self.bed.guests:
             self.boot()
+
+    def begin(self):
+        self.start_pair()
         self.wait_redundant()
         self.host.wait("the primary has the virtual IP", lambda: self.has_address(self.primary), 1)
         self.admit_client()
