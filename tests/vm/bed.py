@@ -136,7 +136,7 @@ class Case(unittest.TestCase):
         cls.bed.stop()
 
     def assert_nothing_is_denied(self):
-        if found := confinement.objections(self.host):
+        if found := confinement.violations(self.host):
             self.fail("SELinux has denied:\n" + "\n".join(found))
 
     def assert_clean_boot(self, guest):

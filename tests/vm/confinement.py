@@ -34,7 +34,7 @@ def is_silenced(policy, source, target, kind, permission):
                        selinux.compiled(policy)).strip())
 
 
-def objection(policy, record):
+def judge(policy, record):
     """Returns why a record of the audit fails a case, or None."""
     if TROUBLE.search(record):
         return "error"
@@ -49,10 +49,10 @@ def objection(policy, record):
     return None
 
 
-def objections(host):
+def violations(host):
     """Judges the records that have arrived since the last call."""
     records = [host.audited.pop(0) for _ in range(len(host.audited))]
-    return [f"{node}: {why}: {record}" for node, record in records if (why := objection(host.policy, record))]
+    return [f"{node}: {why}: {record}" for node, record in records if (why := judge(host.policy, record))]
 
 
 def misplaced(guest):
