@@ -51,6 +51,7 @@ switchover_on_message(struct database *database,
 		.node = message->node,
 		.from = view_last_record(&database->view)->primary.node,
 		.is_forced = message->is_forced,
+		.asked_at = now,
 		.until = moment_after(now, for_ms),
 		.latest = moment_after(now, for_ms > SWITCHOVER_FORCED_MS
 						? for_ms
@@ -119,13 +120,12 @@ switchover_tick(struct database *database, struct moment now)
 		return;
 	note_term(database);
 	if (switchover->is_forced && is_force_outdated(database)) {
-		switchover->is_forced = false;
-		switchover->from =
-		    view_last_record(&database->view)->primary.node;
 		log_warning(
-		    "%s: another node was promoted meanwhile, so %s is promoted only if no commit is lost",
+		    "%s: another node was promoted meanwhile, so the request for %s is dropped",
 		    database->name,
 		    peers_name(&database->peers, switchover->node));
+		switchover->node = 0;
+		return;
 	}
 	if (primary == NULL)
 		wait_for_stop(switchover, now);

@@ -34,7 +34,7 @@ struct switchover {
 	 * formed. */
 	bool has_term;
 	uint64_t term;
-	struct moment until;
+	struct moment asked_at, until;
 	struct moment latest; /* `until` is never extended beyond this */
 	char cause[HISTORY_CAUSE_MAX]; /* cause for the history; may be "" */
 };

@@ -577,6 +577,19 @@ has_promoted_itself(const struct database *database, struct moment now)
 	       record->primary.node != database->self;
 }
 
+/* If no demote has come by then, the requested node has probably failed, and
+ * the other standbys' scores must not be held back any longer. */
+#define DEMOTE_MS 15000
+
+static bool
+awaits_demote(const struct switchover *switchover, const struct report *primary,
+    struct moment now)
+{
+	return primary != NULL && switchover->node != 0 &&
+	       switchover->node != primary->node &&
+	       moment_is_recent(switchover->asked_at, DEMOTE_MS, now);
+}
+
 static struct attribute_update_facts
 attribute_update_facts(const struct database *database, struct moment now)
 {
@@ -595,9 +608,8 @@ attribute_update_facts(const struct database *database, struct moment now)
 		.is_relearning = primary != NULL && primary->relearning,
 		.reload_may_follow =
 		    cib_watch_reload_may_follow(database->keeper, now),
-		.awaits_demote = primary != NULL &&
-				 database->switchover.node != 0 &&
-				 database->switchover.node != primary->node,
+		.awaits_demote =
+		    awaits_demote(&database->switchover, primary, now),
 		.another_has_grant = another_has_grant(database, now),
 		.had_grant = moment_is_set(attributes->grant_at),
 		.since_grant_ms = moment_between_ms(attributes->grant_at, now),

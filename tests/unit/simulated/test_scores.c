@@ -115,7 +115,35 @@ a_standby_keeps_no_score_while_a_needed_refusal_is_missing(void)
 		script_run(&config, lose_primary_and_standby);
 }
 
-CHECK_CASES(a_score_returns_after_two_quick_crashes_of_the_attribute_manager,
+/* The request outlives its target by two minutes. */
+static void
+lose_forced_target(void)
+{
+	struct node *other = cast.standbys[1];
+
+	node_power_off(other, 5000);
+	CHECK(AWAIT(server_answers(other) && is_given_a_score(other)));
+	world.unscheduled = world.members;
+	CHECK(loss_force(cast.standbys[0]));
+	server_kill(cast.standbys[0]);
+	CHECK(AWAIT(other->keeper.databases.all[0].switchover.node != 0));
+	CHECK(other->resource.score < 0);
+	world_pass(25000);
+	CHECK(script_primary_lives() && other->resource.score >= 0);
+	world_pass(SWITCHOVER_FORCED_MS - 25000);
+	world.unscheduled = 0;
+}
+
+static void
+a_request_for_a_lost_node_withholds_no_other_score_for_long(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, lose_forced_target);
+}
+
+CHECK_CASES(a_request_for_a_lost_node_withholds_no_other_score_for_long,
+    a_score_returns_after_two_quick_crashes_of_the_attribute_manager,
     changes_of_other_attributes_do_not_postpone_a_first_score,
     a_promotion_is_overdue_sooner_if_commits_have_waited_before,
     a_standby_keeps_no_score_while_a_needed_refusal_is_missing)

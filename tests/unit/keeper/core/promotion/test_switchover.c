@@ -37,7 +37,7 @@ the_target_stays_wanted_until_the_old_primary_has_stopped(void)
 
 /* n2's forced promotion fails, and n3 serves until n2 is back. */
 static void
-force_ends_when_another_node_is_promoted(void)
+a_forced_request_ends_when_another_node_is_promoted(void)
 {
 	struct switchover_message message = {
 		.node = 2, .is_forced = true, .for_ms = SWITCHOVER_FORCED_MS
@@ -54,9 +54,8 @@ force_ends_when_another_node_is_promoted(void)
 	CHECK(is_wanted_after(1) && switchover_forces_us(&database, begun));
 	*stored = (struct record){ .term = 7, .primary.node = 3 };
 	CHECK(!switchover_forces_us(&database, begun));
-	CHECK(is_wanted_after(2));
-	*stored = (struct record){ .term = 8, .primary.node = 2 };
-	CHECK(is_wanted_after(3) && !switchover_forces_us(&database, begun));
+	CHECK(!is_wanted_after(2));
+	CHECK_EQ(database.switchover.node, 0);
 }
 
 static const char *
@@ -184,7 +183,7 @@ clients_are_not_moved_to_a_worse_node(void)
 	CHECK(decide_switchover(&facts, name, NULL));
 }
 
-CHECK_CASES(force_ends_when_another_node_is_promoted,
+CHECK_CASES(a_forced_request_ends_when_another_node_is_promoted,
     the_target_stays_wanted_until_the_old_primary_has_stopped,
     clients_are_not_moved_to_a_worse_node, a_standby_that_follows_closely_may,
     each_obstacle_is_named,
