@@ -177,7 +177,8 @@ judge_overwrite(const struct node *node, const struct node *source)
 }
 
 /* A node has a score only if it can be promoted without the standbys that are
- * down.  It keeps that score for some seconds without a view. */
+ * down.  It keeps that score for some seconds without a view, and while the
+ * keepers store a change, although nobody can be promoted then. */
 void
 judge_choice(const struct node *chosen, unsigned members)
 {
@@ -190,7 +191,8 @@ judge_choice(const struct node *chosen, unsigned members)
 		    !view_is_active(&chosen->keeper.databases.all[0].view) ||
 		    !node_keeper_responds(node))
 			node->delay_ms = 0;
-		else if (action == ACTION_START || action == ACTION_STOP)
+		else if ((action == ACTION_START || action == ACTION_STOP) &&
+			 !chosen->keeper.databases.all[0].view.updating)
 			node->delay_ms += STEP_MS;
 		if (node->delay_ms > DELAY_MS)
 			judge_violation(
