@@ -159,6 +159,23 @@ end_pause(struct session *session, struct moment deadline,
 	return false;
 }
 
+#define PROHIBIT "select disable_conn('prohibit_connection', '', 0)"
+/* Without extreme RTO, replay is usually complete within this time. */
+#define EXTREME_MS 100
+
+/*
+ * With extreme RTO, a standby that has lost its stream reconnects forever, and
+ * never reports that replay is complete. It begins to finish its replay only
+ * after it has rejected a "prohibit_connection", so that error is expected.
+ */
+static void
+end_extreme_replay(struct session *session, struct moment deadline)
+{
+	(void)session_execute(session, deadline,
+	    PROHIBIT " where current_setting('recovery_parse_workers') <> '1'",
+	    NULL);
+}
+
 /*
  * Wakes the recovery thread repeatedly until the server reports that replay is
  * complete. As far as can be known, this function returns at a moment when no
@@ -169,7 +186,8 @@ static bool
 recovery_end_await(struct session *session, struct moment deadline,
     struct startup_thread thread, struct recovery_pause *pause, struct why *why)
 {
-	bool is_pause_known = false, is_paused = false;
+	const struct moment extreme = moment_after(moment_now(), EXTREME_MS);
+	bool is_pause_known = false, is_paused = false, is_end_asked = false;
 	struct ending_recovery end = {
 		.thread = thread,
 		.next_reload =
@@ -202,6 +220,11 @@ recovery_end_await(struct session *session, struct moment deadline,
 		if (!state.replayed_all && !is_pause_known) {
 			is_paused = end_pause(session, deadline, pause);
 			is_pause_known = true;
+		}
+		if (!state.receiving && !is_end_asked &&
+		    moment_left_ms(extreme, begun) == 0) {
+			end_extreme_replay(session, deadline);
+			is_end_asked = true;
 		}
 		end.undone = begun;
 		(void)poll(
@@ -237,9 +260,7 @@ prohibit(struct session *session, struct moment deadline,
     struct startup_thread thread, struct recovery_pause *pause, struct why *why)
 {
 	while (recovery_end_await(session, deadline, thread, pause, why)) {
-		if (session_execute(session, deadline,
-			"select disable_conn('prohibit_connection', '', 0)",
-			why))
+		if (session_execute(session, deadline, PROHIBIT, why))
 			return true;
 		if (session_is_broken(session))
 			return false;

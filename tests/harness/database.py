@@ -25,6 +25,7 @@ import shlex
 import subprocess
 import sys
 import time
+import unittest
 
 from tests.harness import saved
 from tests.lab.cluster import INSTALLATION, Lab, LabError, address
@@ -57,6 +58,8 @@ SETTINGS = {
     "remote_read_mode": "non_authentication",
     "most_available_sync": "off",
 }
+INITDB_OPTIONS = ()
+EXTREME_RTO = {"recovery_parse_workers": 2, "recovery_redo_workers": 1}
 
 
 def second():
@@ -234,6 +237,16 @@ def is_double(lab):
     return os.path.isdir(f"{lab.settings()['gausshome']}/lib/double")
 
 
+def need_extreme_rto():
+    """Skips the test unless $GAUSSHOME has extreme RTO with readable standbys."""
+    home = os.environ["GAUSSHOME"]
+    version = subprocess.run([f"{home}/bin/gaussdb", "-V"], env={"LD_LIBRARY_PATH": f"{home}/lib"},
+                             capture_output=True, text=True, check=True).stdout
+    # Lite has no gs_encrypt, and does not always name itself.
+    if not os.path.exists(f"{home}/bin/gs_encrypt") or re.search(r"openGauss ([23]\.|5\.0)", version):
+        raise unittest.SkipTest("extreme RTO with hot_standby needs the full edition of openGauss 5.1 or later")
+
+
 def static_config(lab, nodes, node):
     """The installer's file for a node, or None."""
     if is_double(lab):
@@ -267,7 +280,7 @@ def pristine(lab):
     home = lab.settings()["gausshome"]
     newest = max(os.stat(path).st_mtime_ns
                  for path in glob.glob(f"{home}/bin/*") + glob.glob(f"{home}/share/double/*"))
-    return saved.path("instance", home, newest)
+    return saved.path("instance", home, newest, *INITDB_OPTIONS)
 
 
 def create(lab, node):
@@ -276,7 +289,7 @@ def create(lab, node):
     if not os.path.exists(kept):
         finish("gs_initdb", {node: own(
             lab, node, "gs_initdb", "-D", DATADIR, "--nodename=dn", "-E", "UTF-8",
-            "--locale=C", "-U", OWNER, "-w", PASSWORD)}, INITDB_S)
+            "--locale=C", "-U", OWNER, "-w", PASSWORD, *INITDB_OPTIONS)}, INITDB_S)
         keep(lab, node, kept)
     else:
         restore(lab, node, kept)

@@ -243,6 +243,23 @@ class ParallelRedo(Replay, Servers):
         self.assertIn("pageredo", self.lab.exec_(self.first, "ps", "-eLo", "comm", check=True).stdout)
 
 
+class ExtremeRto(Replay, Servers):
+    @classmethod
+    def setUpClass(cls):
+        database.need_extreme_rto()
+        cls.enterClassContext(mock.patch.dict(database.SETTINGS, database.EXTREME_RTO))
+        super().setUpClass()
+
+    def test_replay_ends_only_after_a_rejected_refusal(self):
+        def has_finished():
+            return self.sql(self.first, "select redo_finished from read_disable_conn_file()") == "true"
+        self.cut_stream(self.first)
+        self.assertFalse(poll(has_finished, STAYS_S, 0.2))
+        self.assertFalse(self.prohibits(self.first))
+        self.wait("the replay has ended", has_finished)
+        self.assertTrue(self.prohibits(self.first))
+
+
 class SerialRedo(Replay, Servers):
     def test_the_closed_names_acknowledge_nothing(self):
         self.set_names(CLOSED)

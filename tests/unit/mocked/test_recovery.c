@@ -22,13 +22,19 @@ static unsigned nwakes, nwakes_needed;
 #define PAUSES 10
 static atomic_uint nsleeps;
 
+/* With extreme RTO it also needs a rejected "prohibit_connection". */
+static bool needs_rejection;
+
 bool
 session_execute(struct session *session, struct moment deadline,
     const char *sql, struct why *why)
 {
 	(void)session, (void)deadline, (void)why;
 	nwakes += strstr(sql, "pg_reload_conf") != NULL;
-	return true;
+	if (!needs_rejection || strstr(sql, "prohibit_connection") == NULL)
+		return true;
+	needs_rejection = false;
+	return false;
 }
 
 bool
@@ -55,7 +61,7 @@ session_state(struct session *session, struct moment deadline,
 	(void)session, (void)deadline, (void)why;
 	*ret_state =
 	    (struct server_state){ .receiving = nwakes >= nwakes_needed,
-		    .replayed_all = nsleeps >= PAUSES };
+		    .replayed_all = nsleeps >= PAUSES && !needs_rejection };
 	return true;
 }
 
@@ -179,7 +185,21 @@ a_refusal_ends_exactly_the_pauses_and_needs_no_reload(void)
 	CHECK(!startup_thread_end_sleep(thread, first));
 }
 
+static void
+a_standby_with_extreme_rto_is_made_to_finish_its_replay(void)
+{
+	struct recovery_pause pause = { 0 };
+
+	nsleeps = PAUSES;
+	nwakes_needed = 1000;
+	needs_rejection = true;
+	CHECK(recovery_refuse_all(NULL, moment_after(moment_now(), 10000),
+	    (struct startup_thread){ 0 }, &pause, NULL));
+	nsleeps = 0;
+}
+
 CHECK_CASES(a_refusal_ends_exactly_the_pauses_and_needs_no_reload,
+    a_standby_with_extreme_rto_is_made_to_finish_its_replay,
     the_three_modes_are_known, another_word_says_nothing,
     one_that_does_not_stream_is_woken_again,
     one_that_cannot_stream_is_left_alone)
