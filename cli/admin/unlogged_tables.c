@@ -25,8 +25,8 @@
  * tables are measured instead.
  */
 static const char tables_query[] =
-    "select quote_ident(current_database()) || '.' || quote_ident(nspname)"
-    " || '.' || quote_ident(relname)"
+    "select concat(quote_ident(current_database()), '.', quote_ident(nspname),"
+    " '.', quote_ident(relname))"
     " from pg_class c join pg_namespace n on n.oid = relnamespace"
     " where nspname <> 'cstore' and case when relpersistence <> 'u'"
     " or relkind not in ('r', 'm') or c.oid < 16384 then false"

@@ -62,10 +62,11 @@ static void
 observe_server(const struct instance *instance, struct check_database *database)
 {
 	static const char sql[] =
-	    "select case when setrole = 0 then 'database ' ||"
-	    " quote_ident(datname) when setdatabase = 0 then 'user ' ||"
-	    " quote_ident(rolname) else 'user ' || quote_ident(rolname) ||"
-	    " ' in database ' || quote_ident(datname) end,"
+	    "select case when setrole = 0"
+	    " then concat('database ', quote_ident(datname))"
+	    " when setdatabase = 0 then concat('user ', quote_ident(rolname))"
+	    " else concat('user ', quote_ident(rolname), ' in database ',"
+	    " quote_ident(datname)) end,"
 	    " split_part(own, '=', 2)"
 	    " from (select setrole, setdatabase, unnest(setconfig) as own"
 	    " from pg_db_role_setting) as settings"

@@ -11,6 +11,7 @@
 
 #include "cli/restore/restore_observe.h"
 #include "cli/terminal/language.h"
+#include "gauss/files/mot_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/owner.h"
 #include "gauss/wal/wal_files.h"
@@ -350,6 +351,7 @@ restore_result_observe(const struct restore *restore,
 	facts->stop_s = ret_result->log.stop_s;
 	facts->next_restore_s = restore_result_next_restore(
 	    restore, &ret_result->target, ret_result->log.target_s);
+	ret_result->has_mot_tables = mot_files_have_tables(instance);
 	find_displaced(restore, ret_result);
 	return facts->has_target || observe_archive(restore, ret_result, why);
 }
@@ -372,4 +374,8 @@ restore_result_print(const struct restore_result *result)
 	else
 		language_line(
 		    stdout, "The last commit that was replayed: %s", last);
+	/* MOT replays a transaction at its own record, before the commit's. */
+	if (result->has_mot_tables && result->facts.has_stopped)
+		language_line(stdout,
+		    "warning: the MOT tables may also have the first transaction after the target: check their rows, or choose a time before that last commit");
 }

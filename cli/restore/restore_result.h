@@ -81,6 +81,7 @@ struct restore_result {
 	struct restore_target target;
 	struct recovery_log log;
 	struct reach_facts facts;
+	bool has_mot_tables;
 };
 
 void restore_result_parse_line(const char *line, struct recovery_log *log);

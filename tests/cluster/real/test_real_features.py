@@ -34,6 +34,7 @@ class Faults:
     NODES, STAGE = 2, PairStage
     SETTINGS, DEFINITION = {}, ()
     TABLES = (TABLE,)
+    RESTORES_ONE_MORE = False   # a restore includes the first transaction after its time
 
     @classmethod
     def setUpClass(cls):
@@ -95,14 +96,16 @@ class Faults:
     def step_a_restore(self):
         self.stage.wait_answer(now_ms() + 2000, BACKUP_S)   # a span begins with a whole second
         self.stage.end_writing()
-        rows = self.rows()
+        rows, time = self.rows(), self.sql("select clock_timestamp()")
         self.assert_rows_everywhere(rows)
-        time = self.sql("select clock_timestamp()")
-        self.stage.begin_writing()
-        self.stage.end_writing()
-        self.assertNotEqual(self.rows(), rows)
-        self.shell(self.other, f"gaussha restore --to '{time}' --yes --timeout {BACKUP_S}")
+        self.sql(f"insert into {TABLE} values (0, 0, 1)")
+        if self.RESTORES_ONE_MORE:
+            rows = self.rows()
+        self.sql(f"delete from {TABLE}")
+        said = self.shell(self.other, f"gaussha restore --to '{time}' --yes --timeout {BACKUP_S}")
+        self.assertEqual("the first transaction after the target" in said, self.RESTORES_ONE_MORE)
         self.stage.wait_whole(BACKUP_S)
+        self.assertEqual(self.rows(), rows)
         self.assert_rows_everywhere(rows)
 
     def step_the_restored_database_survives_a_crash(self):
@@ -168,20 +171,38 @@ class UstoreAndColumns(Faults, Backing):
 
 
 class Dolphin(Faults, Backing):
-    """All databases are in MySQL's mode, also the one that the keepers use."""
+    """All databases are in MySQL's mode, also the one that the keepers use.  As in MySQL, || means
+    "or", and names are quoted with `."""
 
     @classmethod
     def setUpClass(cls):
         need("lib/postgresql/dolphin.so", "dolphin")
         cls.enterClassContext(mock.patch.object(database, "INITDB_OPTIONS", ("--dbcompatibility=B",)))
         super().setUpClass()
+        cls.sql(*(f"alter database {name} set {setting}" for name in ("postgres", CLIENT_DATABASE) for setting in (
+            "dolphin.sql_mode = 'sql_mode_strict,sql_mode_full_group'", "dolphin.b_compatibility_mode = on")),
+            "create table `order` (n int)")
+
+    def step_tables_and_users_are_named(self):
+        self.sql("create unlogged table public.cache as select 1 as n",
+                 f"alter user {CLIENT_USER} set synchronous_commit = off")
+        self.assertIn(f"sessions of user {CLIENT_USER} have", self.lab.exec_(self.primary, "gaussha", "check").stdout)
+        self.assertIn("app.public.cache", self.shell(self.primary, "gaussha switchover --dry-run"))
 
 
 class Mot(Faults, Backing):
     SETTINGS = {"enable_incremental_checkpoint": "off"}
     DEFINITION = (f"create foreign table {TABLE} ({COLUMNS})",)
+    RESTORES_ONE_MORE = True
 
     @classmethod
     def setUpClass(cls):
         need("share/postgresql/extension/mot_fdw.control", "MOT")
         super().setUpClass()
+
+    def step_what_would_lose_the_tables_is_refused(self):
+        self.assertIn("while there are MOT tables", self.shell(
+            self.primary, "gaussha set enable_incremental_checkpoint=on --apply --yes", check=False))
+        self.own(self.other, f"echo 'checkpoint_dir = /tmp' >>{database.DATADIR}/mot.conf")
+        for command in (f"backup setup {STORAGE} --yes", "check"):
+            self.assertIn("it sets checkpoint_dir", self.shell(self.primary, f"gaussha {command}", check=False))
