@@ -393,13 +393,13 @@ kept_directory_move(
 
 /* Settings that are commented out in a kept copy. They are not overridden,
  * because their defaults are harmless and not every version knows all of
- * them. */
+ * them. With extreme RTO, a recovery fails when it reaches its target. */
 static const char *const disabled[] = { "*replconninfo*", "archive_*",
 	"synchronous_standby_names", "*_directory", "hba_file", "ident_file",
 	"external_pid_file", "*listen_addresses", "local_bind_address",
 	"*_port", "port", "enable_dolphin_proto", "enable_thread_pool",
-	"enable_huge_pages", "enable_alarm", "ssl",
-	"recovery_min_apply_delay" };
+	"enable_huge_pages", "enable_alarm", "ssl", "recovery_min_apply_delay",
+	"recovery_parse_workers", "recovery_redo_workers" };
 
 static const char *const added[] = { SERVER_NO_ADDRESSES,
 	"local_bind_address = '127.0.0.1'", "max_wal_senders = 0",

@@ -22,6 +22,7 @@
 	"archive_mode = on\n"                                                  \
 	"archive_dest = '/mnt/archive'\n"                                      \
 	"ssl_cert_file = 'own.crt'\n"                                          \
+	"recovery_parse_workers = 2\n"                                         \
 	"recovery_min_apply_delay = 1h\n"                                      \
 	"pgxc_node_name = 'dn'\n"
 
@@ -101,6 +102,7 @@ a_copy_shares_nothing_with_the_node(void)
 	CHECK(has("max_logical_replication_workers", "0"));
 	CHECK(
 	    has("pgxc_node_name", "dn") && has("recovery_min_apply_delay", ""));
+	CHECK(has("recovery_parse_workers", ""));
 	CHECK(!owner_file_exists(&copy, "postmaster.pid") &&
 	      !owner_file_exists(&copy, "failover"));
 	scratch_drop(&scratch);
