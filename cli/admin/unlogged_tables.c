@@ -37,6 +37,12 @@ static const char tables_query[] =
     " concat('pg_delta_', c.oid)::name) having count(*) = 2),"
     " pg_relation_size(c.oid)) > 0 end order by 1";
 
+/* Clients cannot use template1, and a login would try to install dolphin there.
+ */
+static const char databases_query[] =
+    "select datname from pg_database"
+    " where datallowconn and datname <> 'template1' order by 1";
+
 struct unlogged_request {
 	const char *database;
 };
@@ -113,11 +119,9 @@ search_server(const char *name, struct table_search *search, struct why *why)
 		return false;
 	session =
 	    session_open(&search->instance, search->deadline, &failure, why);
-	ok =
-	    session != NULL &&
-	    session_ask(session, search->deadline,
-		"select datname from pg_database where datallowconn order by 1",
-		1, search_database, search, why);
+	ok = session != NULL &&
+	     session_ask(session, search->deadline, databases_query, 1,
+		 search_database, search, why);
 	session_close(session);
 	return ok;
 }

@@ -118,9 +118,10 @@ open_database(const struct instance *server, const char *name, struct why *why)
 		"set enable_seqscan = on", "set enable_indexonlyscan = off",
 		"set log_min_messages = warning" };
 	const struct moment deadline = moment_after(moment_now(), LOGIN_MS);
-	struct session *session =
-	    session_open_database(server, name, deadline, why);
+	struct session *session;
 
+	session_first_login(server, name, deadline);
+	session = session_open_database(server, name, deadline, why);
 	for (size_t i = 0;
 	     session != NULL && i < sizeof(settings) / sizeof(settings[0]); i++)
 		if (!session_execute(session, deadline, settings[i], why)) {

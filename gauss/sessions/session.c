@@ -25,9 +25,9 @@
  * abandoned. search_path excludes other schemas, because functions that other
  * users created there must not run with the owner's rights.
  */
-static const char options[] =
-    "-c xc_maintenance_mode=on -c statement_timeout=5000"
-    " -c search_path=pg_catalog";
+#define MAINTENANCE "-c xc_maintenance_mode=on"
+static const char options[] = MAINTENANCE " -c statement_timeout=5000"
+					  " -c search_path=pg_catalog";
 
 #define SENTENCE_MAX 256
 /* The memory that libpq may allocate for one reply. */
@@ -120,8 +120,8 @@ begin_connect(
 		libpq()->libVersion() >= 120000 ? "gssencmode" : NULL, NULL };
 	const char *const values[] = { target->host, port, instance->owner,
 		target->database != NULL ? target->database : "postgres",
-		target->application, options, "disable", "any", "/nonexistent",
-		"disable", NULL };
+		target->application, target->is_plain ? MAINTENANCE : options,
+		"disable", "any", "/nonexistent", "disable", NULL };
 
 	snprintf(port, sizeof(port), "%u", target->port);
 	libpq_forget_environment();

@@ -91,6 +91,14 @@ struct session *session_open_database(const struct instance *instance,
     const char *database, struct moment deadline, struct why *why);
 
 /*
+ * Logs in as gsql would, and out again. The first login to a database in
+ * MySQL's mode installs dolphin there, which fails with the settings of other
+ * sessions.
+ */
+void session_first_login(const struct instance *instance, const char *database,
+    struct moment deadline);
+
+/*
  * Returns true and sets *why if pg_hba.conf does not admit a client with this
  * application name at the unix socket without a password.
  */

@@ -22,6 +22,7 @@ struct session_target {
 	const char *database; /* NULL: postgres */
 	const char *application;
 	bool must_be_here; /* the address must belong to this host */
+	bool is_plain;     /* with the database's own search_path and timeout */
 };
 
 struct session_refusal {

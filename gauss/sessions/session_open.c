@@ -259,6 +259,23 @@ session_open_database(const struct instance *instance, const char *database,
 	return session;
 }
 
+void
+session_first_login(const struct instance *instance, const char *database,
+    struct moment deadline)
+{
+	const struct session_target target = { .key = "host",
+		.host = instance->socket_dir,
+		.port = instance->port,
+		.database = database,
+		.application = "gaussha",
+		.is_plain = true };
+	struct session_refusal refusal;
+	struct why why;
+
+	session_close(
+	    session_open_target(instance, &target, deadline, &refusal, &why));
+}
+
 bool
 session_is_barred(const struct instance *instance, const char *application,
     struct moment deadline, struct why *why)

@@ -187,7 +187,8 @@ class Dolphin(Faults, Backing):
         self.sql("create unlogged table public.cache as select 1 as n",
                  f"alter user {CLIENT_USER} set synchronous_commit = off")
         self.assertIn(f"sessions of user {CLIENT_USER} have", self.lab.exec_(self.primary, "gaussha", "check").stdout)
-        self.assertIn("app.public.cache", self.shell(self.primary, "gaussha switchover --dry-run"))
+        self.assertEqual(self.lab.exec_(self.primary, "gaussha", "switchover", "--dry-run").stderr,
+                         "warning: the switchover empties these unlogged tables: app.public.cache\n")
 
 
 class Mot(Faults, Backing):
