@@ -15,6 +15,9 @@ DOMAINS = {
     "gaussha-quorumd": "unconfined_service_t",
 }
 DATABASE = "cluster_t"
+# "gaussha create" starts the first primary from root's shell, and Pacemaker takes it over as it is.
+FIRST_DATABASE, FIRST_PID = "unconfined_t", "/run/first-server"
+SERVER_PID = "head -n 1 /var/lib/opengauss/db/postmaster.pid"
 # A denial concerns GaussHA if its record names the product, the database, the cluster's types, or
 # a domain of the daemons, of the units' shell commands, of the package's scripts or of root's shell.
 OURS = re.compile(r"gauss|:(cluster_\w+|unconfined_service_t|initrc_t|rpm_script_t|unconfined_t):", re.I)
@@ -55,13 +58,19 @@ def violations(host):
     return [f"{node}: {why}: {record}" for node, record in records if (why := judge(host.policy, record))]
 
 
+def note_first_server(guest):
+    guest.run(f"{SERVER_PID} >{FIRST_PID}")
+
+
 def misplaced(guest):
     """Returns what is wrong with the domains on a node on which the cluster and a database run."""
     wrong = [] if guest.run("getenforce").strip() == "Enforcing" else ["SELinux does not enforce"]
-    server = guest.run("head -n 1 /var/lib/opengauss/db/postmaster.pid").strip()
+    server = guest.run(SERVER_PID).strip()
+    is_first = guest.attempt(f"cat {FIRST_PID}")[1].strip() == server
     rows = [line.split(None, 2) for line in guest.run("ps -N --ppid 2 -o label=,pid=,comm=").splitlines() if line]
     expected = [(name, domain, [row for row in rows if row[2].startswith(name)]) for name, domain in DOMAINS.items()]
-    expected.append(("the database", DATABASE, [row for row in rows if row[1] == server]))
+    expected.append(("the database", FIRST_DATABASE if is_first else DATABASE,
+                     [row for row in rows if row[1] == server]))
     for name, domain, found in expected:
         if (domains := {row[0].split(":")[2] for row in found}) != {domain}:
             wrong.append(f"{name} runs in {sorted(domains)}, not in {domain}")

@@ -24,6 +24,8 @@ ADMIT_CLIENT = ("gs_guc reload -D /var/lib/opengauss/db -c password_encryption_t
 MAKE_DATABASE = (f"gsql -p 15400 -d postgres -c \"create user app with password '{client.PASSWORD}'\"",
                  'gsql -p 15400 -d postgres -c "create database app owner app"',
                  'gsql -p 15400 -d app -c "create schema app authorization app"')
+ASK_IF_PRIMARY = r"""bash -c 'exec 3<>/dev/tcp/127.0.0.1/8008 && printf "GET /primary HTTP/1.0\r\n\r\n" >&3 && cat <&3'"""
+METRICS = "/var/lib/prometheus/node-exporter/gaussha.prom"
 PCSD_PORT = 2224
 ORDER_TO_CLOSE = "/var/lib/gaussha/restrict-pcsd"
 
@@ -85,6 +87,7 @@ class PairCase(Case):
             self.assertTrue(gateway_reaches_pcsd(guest))
         self.assertIn("stalls of 5 s, the default in a virtual machine", self.both()[0].run("gaussha create n1 n2"))
         self.assertNotIn("lease=soft", self.run_create(self.both()[0]))
+        confinement.note_first_server(self.both()[0])
         for guest in self.both():
             # A running cluster does not need pcsd, whose start takes half of an emulated boot.
             guest.run("rm -f /etc/systemd/system/multi-user.target.wants/pcsd*.service")
@@ -222,6 +225,21 @@ class Pair(PairCase):
         self.assert_no_fault_is_found()
         self.assertIn("held (watchdog)", self.primary.run("gaussha status"))
         self.assert_recovers(self.bed.guests["n1"])
+
+    def test_daily_commands_and_the_units_for_monitoring(self):
+        self.begin()
+        old, new = self.primary, self.standby
+        old.run("gaussha switchover")
+        self.wait_redundant()
+        new.run(f"gaussha rebuild --timeout {PATIENCE_S} {old.name}")
+        self.assert_recovers(new)
+        for guest, status in ((new, 200), (old, 503)):
+            guest.run("systemctl start gaussha-health.socket gaussha-metrics.service")
+            self.assertRegex(guest.run(ASK_IF_PRIMARY), rf"^HTTP/1\.\d {status} ")
+            guest.run(f"grep -q ^gaussha_ {METRICS}")
+        packed = new.run("gaussha report --output report.tar.gz && tar -tzf report.tar.gz")
+        for node in network.NODES:
+            self.assertIn(f"{node}/corosync.txt", packed)
 
     def test_firewalld_is_reloaded(self):
         self.begin()
