@@ -87,7 +87,6 @@ class PairCase(Case):
             self.assertTrue(gateway_reaches_pcsd(guest))
         self.assertIn("stalls of 5 s, the default in a virtual machine", self.both()[0].run("gaussha create n1 n2"))
         self.assertNotIn("lease=soft", self.run_create(self.both()[0]))
-        confinement.note_first_server(self.both()[0])
         for guest in self.both():
             # A running cluster does not need pcsd, whose start takes half of an emulated boot.
             guest.run("rm -f /etc/systemd/system/multi-user.target.wants/pcsd*.service")
@@ -99,8 +98,10 @@ class PairCase(Case):
         status, said = guest.attempt(CREATE)
         if status != 0 and "Waiting timeout" in said and "type the same command again" in said:
             print("(create is repeated after a timeout of pcs) ", end="", flush=True)
-            return said + guest.run(CREATE)
+            status, again = guest.attempt(CREATE)
+            said += again
         self.assertEqual(status, 0, said)
+        confinement.note_first_server(guest)
         return said
 
     def admit_client(self):
