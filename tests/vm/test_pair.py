@@ -240,7 +240,7 @@ class Pair(PairCase):
             guest.run(f"grep -q ^gaussha_ {METRICS}")
         packed = new.run("gaussha report --output report.tar.gz && tar -tzf report.tar.gz")
         for node in network.NODES:
-            self.assertIn(f"{node}/corosync.txt", packed)
+            self.assertIn(f"{node}/host.txt", packed)
 
     def test_firewalld_is_reloaded(self):
         self.begin()
