@@ -105,12 +105,23 @@ may_another_accept_loss(const struct database *database, struct moment now)
 	return false;
 }
 
+/* Returns the node that is requested as the next primary, or 0. A keeper that
+ * has joined since the request learns of it only from that node's report. */
+static uint32_t
+requested_node(const struct database *database, struct moment now)
+{
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report->is_requested)
+			return report->node;
+	return database->switchover.node;
+}
+
 bool
 start_retry_delays_failover(const struct database *database, struct moment now)
 {
 	const struct record *record = view_last_record(&database->view);
 	const struct report *primary = peers_primary(&database->peers, now);
-	uint32_t target = database->switchover.node;
+	uint32_t target = requested_node(database, now);
 	struct score_facts scores;
 
 	score_facts_gather(database, now, &scores);

@@ -363,6 +363,8 @@ struct report {
 	uint32_t wanted_source;
 	struct rebuild_error rebuild_error;
 	struct report_wal_test wal_test;
+	/* A switchover or a forced promotion names this node; since 0.8.0. */
+	bool is_requested;
 };
 
 /*

@@ -239,6 +239,7 @@ static const struct field last_fields[] = {
 	{ NULL, NUMBER(wal_test.id, 4), .is_optional = true },
 	{ NULL, NUMBER(wal_test.step, 1), .is_optional = true },
 	{ NULL, NUMBER(wal_test.receivers, 4), .is_optional = true },
+	{ NULL, FLAG(is_requested), .is_optional = true },
 };
 
 /*
