@@ -33,12 +33,12 @@ class Server(Guest):
                        input=f"tuntap add {NAME} mode tap\nlink set {NAME} master switch up\n")
         self.power_on()
         self.run(f"install -d -m 700 -o {uid} {EXPORT} && echo '{EXPORTS}' >/etc/exports && printf "
-                 f"'[nfsd]\\nvers3=n\\nlease-time={LEASE_S}\\ngrace-time={LEASE_S}\\n' >/etc/nfs.conf && sync")
+                 f"'[nfsd]\\nvers3=n\\nlease-time={LEASE_S}\\ngrace-time={LEASE_S}\\n' >>/etc/nfs.conf && sync")
 
     def serve(self):
         """Follows each boot."""
         self.host.wait(f"{NAME} has its interface", lambda: self.attempt("test -e /sys/class/net/en*")[0] == 0, 1)
-        self.run(f"date --set '-{self.behind_s} seconds' && systemctl start nfs-server && "
+        self.run(f"date --set '-{self.behind_s} seconds' && systemctl start nfsdcld nfs-server && "
                  "link=$(basename /sys/class/net/en*) && "
                  f"ip address add {ADDRESS}/24 dev $link && ip link set $link up")
 

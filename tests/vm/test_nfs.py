@@ -12,6 +12,7 @@ SERVER_BEHIND_S = 3600
 SETUP = f"gaussha backup setup {MOUNT} --keep 2 --yes"
 # The stand-in's gs_probackup waits while this file exists.
 HOLD = f"{EXPORT}/backup/.double-holds"
+IS_FLUSHING = "grep -qF folio_wait_writeback+ /proc/$(pgrep -nxu omm 'cp|sync')/stack"
 
 
 def sql(guest, statement):
@@ -94,7 +95,7 @@ class Nfs(StorageCase):
                         "add rule ip stall in meta length > 1400 drop'")
         waiting = self.switch_wal()
         self.host.wait("the archive command cannot be killed",
-                       lambda: old.attempt("grep -qs folio_wait_writeback /proc/[0-9]*/stack")[0] == 0, 2)
+                       lambda: old.attempt(IS_FLUSHING)[0] == 0, 2)
         old.run("gaussha switchover --yes")
         self.assert_recovers(new)
         self.server.run("nft delete table ip stall")
