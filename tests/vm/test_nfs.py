@@ -27,9 +27,11 @@ class Nfs(StorageCase):
             self.wait_proven()
 
     def schedule(self):
-        """Moves the daily time to the next minute.  Returns the backups from before."""
+        """Moves the daily time to a minute that has begun since the last backup.  Returns the backups from before."""
         older = self.backups()
-        self.primary.run(f"{SETUP} --at $(date -d '+70 seconds' +%H:%M)")
+        self.host.wait("a new minute has begun",
+                       lambda: int(self.primary.run("date +%s")) // 60 > older[-1]["started"] // 60, 2)
+        self.primary.run(f"{SETUP} --at $(date +%H:%M)")
         return older
 
     def wait_findings(self, *wanted):
@@ -133,7 +135,7 @@ class Nfs(StorageCase):
         self.standby.run(f"gaussha restore --to '{before}' --yes")
         self.wait_redundant()
         self.assertEqual(sql(self.primary, "select n from wanted"), "107")
-        self.client.judge()
+        self.assertEqual(self.client.judge()["lost"], 0)
         self.wait_proven(older)
         self.wait_findings()
         self.assert_no_fault_is_found()
