@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from tests.vm.confinement import SERVER_PID
 from tests.vm.storage import BACKUP_S, EXPORT, MOUNT, StorageCase
 
 pytestmark = [pytest.mark.release, pytest.mark.alone, pytest.mark.vm]
@@ -71,23 +72,23 @@ class Nfs(StorageCase):
 
     def test_nfs_server_goes_away_and_returns(self):
         self.begin()
-        with self.undisturbed():
-            self.server.cut_power()
-            waiting = self.switch_wal()
-            self.assertIn(f"{MOUNT}/archive does not respond",
-                          self.wait_findings(*(("backup_storage", guest.name) for guest in self.both())))
-            status, said = self.primary.attempt("gaussha check --json")
-            self.assertEqual(status, 1)
-            self.assertLessEqual({"backup_storage", "archive_silent"},
-                                 {one.get("id") for one in json.loads(said)["findings"]})
-            commands = ("gaussha backup list", "gaussha backup now", "gaussha restore --trial", SETUP)
-            said = self.standby.attempt("".join(f"{command} & " for command in commands) + "wait")[1]
-            self.assertEqual(said.count("does not respond"), len(commands), said)
-            self.server.power_on()
-            self.server.serve()
-            self.wait_archived(waiting)
-            self.wait_findings()
-        self.assert_no_fault_is_found()
+        primary, term = self.primary, self.term
+        process = primary.run(SERVER_PID)
+        self.server.cut_power()
+        waiting = self.switch_wal()
+        commands = ("gaussha backup list", "gaussha backup now", "gaussha restore --trial", SETUP)
+        said = self.standby.attempt("".join(f"{command} & " for command in commands) + "wait")[1]
+        self.assertEqual(said.count("does not respond"), len(commands), said)
+        self.assertIn("archive_silent",
+                      {one["id"] for one in json.loads(primary.attempt("gaussha check --json")[1])["findings"]})
+        self.assertIn(f"{MOUNT}/archive does not respond",
+                      self.wait_findings(*(("backup_storage", guest.name) for guest in self.both())))
+        self.server.power_on()
+        self.server.serve()
+        self.wait_archived(waiting)
+        self.wait_findings()
+        self.assert_recovers(primary)
+        self.assertEqual((self.term, primary.run(SERVER_PID)), (term, process))
 
     def test_nfs_stall_during_archiving_delays_no_switchover(self):
         """The server gets no long packet, so the archive command hangs in its first write."""
@@ -115,10 +116,10 @@ class Nfs(StorageCase):
         self.cut_power(maker)
         self.server.run(f"rm {HOLD}")
         self.assertIn(maker.name, self.wait_findings(("backup_failed", "")))
+        self.host.wait("the remains are deleted", lambda: self.server.attempt(f"test -e {begun}")[0] == 1, 2)
+        self.power_on(maker)
         backup = self.wait_proven(older)
         self.assertIn(f"Backup {backup['id']} of db is made on {primary.name}", self.journal(primary))
-        self.server.run(f"test ! -e {begun}")
-        self.power_on(maker)
         self.assert_recovers(primary)
         self.wait_findings()
         self.assertEqual(self.backups(maker)[-1], backup)

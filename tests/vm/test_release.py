@@ -88,7 +88,9 @@ class Release(StorageCase):
                 self.wait_redundant()
                 self.client.wait_served()
             self.on_both("gaussha prepare")
-            self.wait_proven()
+            older = self.backups()
+            self.standby.run("gaussha backup now")
+            self.wait_proven(older)
             self.follow_remedies(OWED[RELEASE])
 
     def test_release_is_upgraded_node_by_node(self):
