@@ -14,8 +14,8 @@ pytestmark = [pytest.mark.release, pytest.mark.alone, pytest.mark.vm]
 RELEASE = delivery.last_release()
 # The findings of gaussha check that name what a site of each release owes after its upgrade.
 OWED = {"0.7.0": {"archive_unlimited"}}
-# These notes describe the guests, whatever has installed them.
-INHERENT = {"single_link", "stall"}
+# These findings describe the guests and their gateway, whatever has installed them.
+INHERENT = {"single_link", "stall", "gateway_relay"}
 # What a site of a release before 0.7.0 may have in addition.
 LEFTOVERS = {
     "status_group": "gpasswd -d omm gaussha-status",
@@ -73,7 +73,7 @@ class Release(StorageCase):
             self.standby.run(f"echo yes | ( {remedy.partition('   # ')[0]} )")
         self.wait_redundant()
         self.host.wait("gaussha check finds nothing", lambda: not self.findings(), 5)
-        self.primary.run("gaussha check --strict")
+        self.primary.run("gaussha accept gateway_relay && gaussha check --strict")
 
     def upgrade(self):
         """As doc/upgrade.md says, after the release has set up backups."""
