@@ -39,6 +39,20 @@ follow_leader(
 	return true;
 }
 
+/*
+ * True if this standby has WAL that the leader cannot get any more. Its server
+ * would then demand a rebuild, although it may be the only node that can
+ * complete a switch of the regions.
+ */
+static bool
+is_ahead_of(const struct database *database, const struct report *leader)
+{
+	const struct server_state *own = &database->observer.seen.state;
+
+	return !leader->receiving && own->term == leader->term &&
+	       lsn_cmp(own->lsn, leader->lsn) > 0;
+}
+
 bool
 region_upstream_connect(struct database *database, struct moment now)
 {
@@ -49,6 +63,7 @@ region_upstream_connect(struct database *database, struct moment now)
 	if (is_cascade(database))
 		return leader != NULL && leader->node != database->self &&
 		       leader->ha_host[0] != '\0' &&
+		       !is_ahead_of(database, leader) &&
 		       follow_leader(database, leader, now);
 	if (region_state_own(database).stance == REGION_HELD ||
 	    (following != FOLLOWING_NOBODY && following != FOLLOWING_ONE) ||
