@@ -817,7 +817,37 @@ a_short_hang_of_the_own_server_is_not_blamed_on_the_other_region(void)
 	run_one_seed(mute_primary);
 }
 
-CHECK_CASES(a_short_hang_of_the_own_server_is_not_blamed_on_the_other_region,
+/* A restarted cascade may stream from a standby of the other region. */
+static void
+let_cascade_pass_idle_leader(void)
+{
+	struct node *source = cast.standbys[0];
+	struct node *leader = leader_of(second_region());
+	struct node *cascade = world_first_in(second_region() & ~leader->bit);
+
+	leader->server.lags_until = NEVER;
+	world_pass(3000);
+	world.unscheduled = cast.primary->cluster;
+	server_kill(cast.primary);
+	leader->server.lags_until = 0;
+	world_pass(REPORTED_MS);
+	cascade->server.wal = source->server.wal;
+	cascade->server.source = source;
+	cascade->server.source_pid = source->server.pid;
+	cascade->server.following = FOLLOWING_ANYBODY;
+	CHECK(STAYS(cascade->server.problem == DETAIL_UNKNOWN, 20000));
+	CHECK(leader_of(second_region()) == cascade);
+	world.unscheduled = 0;
+}
+
+static void
+a_cascade_with_wal_that_its_leader_cannot_get_becomes_the_leader(void)
+{
+	run(let_cascade_pass_idle_leader);
+}
+
+CHECK_CASES(a_cascade_with_wal_that_its_leader_cannot_get_becomes_the_leader,
+    a_short_hang_of_the_own_server_is_not_blamed_on_the_other_region,
     the_region_that_follows_reports_that_the_other_has_no_primary,
     a_switch_to_a_region_that_lacks_commits_is_given_up,
     a_switch_that_one_keeper_gives_up_ends_on_all_nodes,

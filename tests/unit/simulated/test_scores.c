@@ -142,7 +142,39 @@ a_request_for_a_lost_node_withholds_no_other_score_for_long(void)
 	script_run(&config, lose_forced_target);
 }
 
-CHECK_CASES(a_request_for_a_lost_node_withholds_no_other_score_for_long,
+/* S6 limits the time for which the start may delay the promotion. */
+static void
+start_slowly_before_forced_promotion(void)
+{
+	struct node *heir = cast.standbys[0], *other = cast.standbys[1];
+
+	world.unscheduled = world.members;
+	server_kill(cast.primary);
+	script_cut_power(other->bit);
+	CHECK(AWAIT(script_have_view(heir->bit | cast.primary->bit)));
+	CHECK(loss_force(heir));
+	world_pass(REPORTED_MS);
+	script_cut_power(cast.primary->bit);
+	node_boot_in(other, 0);
+	CHECK(AWAIT(script_have_view(heir->bit | other->bit)));
+	CHECK_EQ(other->keeper.databases.all[0].switchover.node, 0);
+	other->server.listen_delay_ms = 8000;
+	world.unscheduled = 0;
+	CHECK(AWAIT(script_serves(heir)));
+	node_boot_in(cast.primary, 0);
+}
+
+static void
+a_node_that_has_missed_a_request_ends_its_start_early_for_it(void)
+{
+	struct sim_config config = script_unfenced_config();
+
+	config.sync_standbys = config.sync_least = 0;
+	script_run(&config, start_slowly_before_forced_promotion);
+}
+
+CHECK_CASES(a_node_that_has_missed_a_request_ends_its_start_early_for_it,
+    a_request_for_a_lost_node_withholds_no_other_score_for_long,
     a_score_returns_after_two_quick_crashes_of_the_attribute_manager,
     changes_of_other_attributes_do_not_postpone_a_first_score,
     a_promotion_is_overdue_sooner_if_commits_have_waited_before,
