@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "keeper/features/handover/decide_stop.h"
 #include "keeper/services/group/peers.h"
 
 /*
@@ -185,7 +186,8 @@ decide_results(struct results *results, const struct result_facts *facts,
 	bool has_source = primary != NULL || facts->follows_region;
 	bool do_commits_wait =
 	    primary != NULL &&
-	    (facts->lacks_standbys || primary->service.cause != WAIT_NONE);
+	    (facts->lacks_standbys || primary->service.cause != WAIT_NONE ||
+		primary->trouble.kind == TROUBLE_STALL);
 	int64_t step_ms = moment_between_ms(results->judged_at, now);
 
 	if (step_ms > STEP_MAX_MS)
