@@ -210,7 +210,27 @@ a_long_tolerance_does_not_delay_the_finding_about_a_lost_standby(void)
 	run_tolerating(10, lose_standby);
 }
 
-CHECK_CASES(a_long_tolerance_does_not_delay_the_finding_about_a_lost_standby,
+static void
+lose_stalled_primary(void)
+{
+	EACH_NODE (node)
+		node->troubles.stall = span_of(0, 28000);
+	world_pass(28000);
+	world.unscheduled = world.members;
+	server_kill(cast.primary);
+	world_pass(12000);
+	CHECK(judge_finding(cast.standbys[0], FINDING_NO_PRIMARY) != NULL);
+	world.unscheduled = 0;
+}
+
+static void
+the_time_of_a_stall_counts_as_time_without_a_primary(void)
+{
+	run(lose_stalled_primary);
+}
+
+CHECK_CASES(the_time_of_a_stall_counts_as_time_without_a_primary,
+    a_long_tolerance_does_not_delay_the_finding_about_a_lost_standby,
     a_stall_of_all_disks_stops_no_server,
     a_stalled_primary_hands_over_to_the_node_whose_disk_works,
     a_primary_that_alone_hangs_is_replaced_after_five_monitors,
