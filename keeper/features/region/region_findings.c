@@ -7,6 +7,8 @@
 
 #define LAG_WARNING_MS 60000
 #define WAL_WARNING_MB 64
+/* A keeper that is not held up asks the other region at least this often. */
+#define ASKED_MS 4000
 
 #define COPY_KEY                                                               \
 	"scp -p " REGION_KEY_FILE                                              \
@@ -101,14 +103,18 @@ find_weak_filter(const struct database *database, struct findings *findings)
 		    "gaussha check   # in both regions");
 }
 
-/* If the last read succeeded, the keeper has not asked since, for example
- * because its worker waits for this node's own server. */
+/* Only a recent read that failed shows a silence. The keeper asks nothing while
+ * its worker waits for this node's own server. */
 static void
-find_silence(const struct database *database, struct findings *findings)
+find_silence(const struct database *database, struct moment now,
+    struct findings *findings)
 {
-	const char *problem = database->region.read_problem.text;
+	const struct region_state *state = &database->region;
+	const char *problem = state->read_problem.text;
 
-	if (problem[0] == '\0' && moment_is_set(database->region.received_at))
+	if (moment_is_set(state->received_at) &&
+	    (problem[0] == '\0' ||
+		!moment_is_recent(state->asked_at, ASKED_MS, now)))
 		return;
 	findings_set_remedy(
 	    findings_raise_on(findings, FINDING_REGION_SILENT, "",
@@ -199,7 +205,7 @@ find_stances(const struct database *database, const struct region_facts *facts,
 			"%s", state->settings_problem.text),
 		    "pcs resource config");
 	else if (!facts->is_reporting)
-		find_silence(database, findings);
+		find_silence(database, now, findings);
 	else if (decide_region_is_far_ahead(facts))
 		findings_set_remedy(
 		    findings_raise_on(findings, FINDING_REGION_NOT_BELIEVED, "",
