@@ -243,7 +243,11 @@ class ParallelRedo(Replay, Servers):
         self.assertIn("pageredo", self.lab.exec_(self.first, "ps", "-eLo", "comm", check=True).stdout)
 
 
-class ExtremeRto(Replay, Servers):
+class ExtremeRto(Servers):
+    """The other cases of Replay need a paused replay, and this one did not pause."""
+    test_a_refusal_ends_acknowledgements_also_after_a_restart = (
+        Replay.test_a_refusal_ends_acknowledgements_also_after_a_restart)
+
     @classmethod
     def setUpClass(cls):
         database.need_extreme_rto()
