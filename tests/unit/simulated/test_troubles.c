@@ -214,8 +214,9 @@ static void
 lose_stalled_primary(void)
 {
 	EACH_NODE (node)
-		node->troubles.stall = span_of(0, 28000);
-	world_pass(28000);
+		node->troubles.stall =
+		    span_of(node == cast.primary ? 0 : 3000, 28000);
+	world_pass(27900);
 	world.unscheduled = world.members;
 	server_kill(cast.primary);
 	world_pass(12000);
