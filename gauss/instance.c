@@ -67,6 +67,21 @@ is_being_built(const struct instance *instance)
 	       owner_file_exists(instance, "gs_build.pid");
 }
 
+static void
+explain_no_data_directory(
+    const struct instance *instance, const char *datadir, struct why *why)
+{
+	struct stat st;
+
+	if (owner_file_stat(instance, "PG_VERSION", &st) == -EACCES)
+		why_set(why,
+		    "its owner may not enter the data directory %s: it needs the mode 700, and access to the directories above it",
+		    datadir);
+	else
+		why_set(why, "%s is not a data directory: it has no PG_VERSION",
+		    datadir);
+}
+
 /*
  * Also accepts a directory that belongs to root, because check_owner() rejects
  * it later with a better message.
@@ -123,8 +138,7 @@ find_datadir(const char *datadir, const struct account *user,
 	instance->uid = st->st_uid;
 	instance->gid = st->st_gid;
 	if (!is_data_directory(instance, st)) {
-		why_set(why, "%s is not a data directory: it has no PG_VERSION",
-		    datadir);
+		explain_no_data_directory(instance, datadir, why);
 		return OCF_ERR_INSTALLED;
 	}
 	if (user->uid == 0 &&

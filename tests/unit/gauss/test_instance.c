@@ -96,6 +96,9 @@ what_is_no_data_directory_is_not_installed_here(void)
 	char path[PATH_MAX];
 
 	snprintf(path, sizeof(path), "%s/PG_VERSION", scratch.datadir);
+	CHECK_EQ(chmod(scratch.datadir, 0), 0);
+	CHECK_EQ(refused(&scratch, "may not enter"), OCF_ERR_INSTALLED);
+	CHECK_EQ(chmod(scratch.datadir, 0700), 0);
 	CHECK_EQ(unlink(path), 0);
 	CHECK_EQ(refused(&scratch, "no PG_VERSION"), OCF_ERR_INSTALLED);
 	snprintf(
