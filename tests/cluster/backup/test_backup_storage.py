@@ -77,7 +77,7 @@ class Storage(Kept):
                  "-c \"synchronous_standby_names=''\" -c logging_collector=off; "
                  f"gs_ctl start -D {COPY} -t 300 -l {COPY}/log >/dev/null 2>&1; "
                  f"gsql -h {database.SOCKETS} -p {COPY_PORT} -d postgres "
-                 "-c \"insert into orders values ('copy')\"")
+                 "-c \"insert into orders values ('copy'); select pg_switch_xlog()\"")
         self.stage.wait(lambda: f"{COPY} is not that cluster's primary" in self.own(f"cat {COPY}/log"),
                         150, "the copy is refused")
         self.own(f"gs_ctl stop -D {COPY} -m immediate; rm -r {COPY}")
