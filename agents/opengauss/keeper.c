@@ -340,17 +340,26 @@ keeper_sees(const struct agent_observer *observer, struct moment deadline,
 	return true;
 }
 
-bool
-keeper_awaits_failover(const struct agent_observer *observer)
+/* Sends a request that only names the database. Returns true if the keeper
+ * answers ANSWER_DONE in time. */
+static bool
+send_plain_request(const struct agent_observer *observer,
+    enum request_kind kind, int64_t timeout_ms)
 {
-	struct request request = { .kind = REQUEST_FAILOVER_WAITS };
+	struct request request = { .kind = kind };
 	struct answer answer;
 	struct why why;
 
 	TEXT_COPY(request.database, observer->resource);
-	return client_ask(&request, moment_after(moment_now(), LATE_MS),
+	return client_ask(&request, moment_after(moment_now(), timeout_ms),
 		   &answer, NULL, 0, &why) == CLIENT_ANSWERED &&
 	       answer.kind == ANSWER_DONE;
+}
+
+bool
+keeper_awaits_failover(const struct agent_observer *observer)
+{
+	return send_plain_request(observer, REQUEST_FAILOVER_WAITS, LATE_MS);
 }
 
 void
@@ -514,13 +523,7 @@ keeper_report_rebuild_error(const struct agent_observer *observer,
 void
 keeper_report_rebuild_check(const struct agent_observer *observer)
 {
-	struct request request = { .kind = REQUEST_REBUILD_CHECKED };
-	struct answer answer;
-	struct why why;
-
-	TEXT_COPY(request.database, observer->resource);
-	(void)client_ask(&request, moment_after(moment_now(), KEEPER_MS),
-	    &answer, NULL, 0, &why);
+	(void)send_plain_request(observer, REQUEST_REBUILD_CHECKED, KEEPER_MS);
 }
 
 void
