@@ -61,8 +61,9 @@ poll_answer(void *context, struct why *why)
 	return asked->answer.kind == ANSWER_WAITING ? DRIVER_WAIT : DRIVER_DONE;
 }
 
-/* Returns the keeper's final answer, whose sentence is also in *why. Returns
- * NULL and sets *why if there is none. */
+/* Repeats the request while the keeper answers ANSWER_WAITING. Returns the
+ * first other answer, and copies its message to *why. Returns NULL and sets
+ * *why if the keeper cannot be reached, or the time is up. */
 static const struct answer *
 ask_keeper(const struct selection *selection, enum request_kind kind,
     const char *node, const char *what, struct why *why)

@@ -44,8 +44,8 @@ const struct status_node *primary_move_target(
 
 /*
  * Like primary_move_target(), but the keepers make all checks of a real
- * switchover, including the test of the standby's stream. So the node and the
- * reason are those that the switchover would have.
+ * switchover, including the test of the standby's stream. So it returns the
+ * node that a switchover would promote, or NULL and the reason for its refusal.
  */
 const struct status_node *primary_move_try(
     const struct selection *selection, const char *to, struct why *why);

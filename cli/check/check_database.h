@@ -54,7 +54,7 @@ struct check_database {
 	unsigned uid;
 	/* ACCOUNT_STATUS_GROUP exists, and does not list the owner. */
 	bool lacks_status_group;
-	/* A kept copy whose server has a TCP port, or "". */
+	/* The result of kept_copy_find_listening(). */
 	char listening_copy[PATH_MAX];
 	/* The server's port, now and after a restart. */
 	unsigned port_now, port_next;

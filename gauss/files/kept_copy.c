@@ -393,7 +393,8 @@ kept_directory_move(
 
 /* Settings that are commented out in a kept copy. They are not overridden,
  * because their defaults are harmless and not every version knows all of
- * them. With extreme RTO, a recovery fails when it reaches its target. */
+ * them. The last two would enable extreme RTO, with which a recovery fails when
+ * it reaches its target. */
 static const char *const disabled[] = { "*replconninfo*", "archive_*",
 	"synchronous_standby_names", "*_directory", "hba_file", "ident_file",
 	"external_pid_file", "*listen_addresses", "local_bind_address",

@@ -147,8 +147,9 @@ void kept_copy_find_damaged(
     const struct instance *instance, char *ret_name, size_t size);
 
 /*
- * Finds a kept copy beside the data directory whose server runs with a TCP
- * port, as GaussHA 0.6.0 started it, or sets "".
+ * Looks among the kept copies beside the data directory for one on which a
+ * server runs and listens on a TCP port. GaussHA 0.6.0 started copies that way.
+ * Sets ret_path to its directory, or to "" if there is none.
  */
 void kept_copy_find_listening(
     const struct instance *instance, char ret_path[PATH_MAX]);

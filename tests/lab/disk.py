@@ -38,7 +38,7 @@ class Frozen:
     waits there, so the host keeps the disk open and can thaw it whatever becomes of the node."""
 
     def __init__(self, lab, node):
-        # Without a disk of its own, the node would freeze the host's.
+        # The data must be on a loop device; otherwise the host's file system would be frozen.
         lab.exec_(node, "sh", "-c", f"findmnt -no SOURCE {DATA_DIRECTORY} | grep -q ^/dev/loop", check=True)
         self.descriptor = os.open(f"/proc/{lab.need_pid(node)}/root{DATA_DIRECTORY}", os.O_RDONLY)
         try:

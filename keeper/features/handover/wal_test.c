@@ -172,10 +172,10 @@ watch_standbys(struct database *database)
 }
 
 /*
- * Returns true if the primary is idle, and a standby whose stream looks healthy
- * does not reach its replication port. That alone proves nothing, because a
- * firewall may refuse only new connections. After a mark, peers_is_cut_off()
- * shows whether the stream works.
+ * Returns true if the primary is idle, and a standby seems to stream although
+ * it cannot connect to the primary's replication port. That alone proves
+ * nothing, because a firewall may refuse only new connections. After a mark,
+ * peers_is_cut_off() shows whether the stream works.
  */
 static bool
 is_link_in_doubt(const struct database *database, struct moment now)

@@ -177,8 +177,8 @@ judge_overwrite(const struct node *node, const struct node *source)
 }
 
 /* A node has a score only if it can be promoted without the standbys that are
- * down.  It keeps that score for some seconds without a view, and while the
- * keepers store a change, although nobody can be promoted then. */
+ * down.  But it keeps its score at two times when no node can be promoted: for
+ * some seconds without a view, and during an update of the record. */
 void
 judge_choice(const struct node *chosen, unsigned members)
 {
