@@ -8,6 +8,7 @@
 #include "keeper/core/view_run.h"
 #include "keeper/dispatch/observer_events.h"
 #include "keeper/dispatch/own_report.h"
+#include "keeper/features/fencing/address_conflict.h"
 #include "keeper/features/handover/gateway_reach.h"
 #include "keeper/features/region/region_link.h"
 #include "keeper/features/region/region_run.h"
@@ -274,6 +275,7 @@ static void (*const ticks[])(struct database *database, struct moment now) = {
 	wal_test_tick,
 	incumbent_tick,
 	double_primary_tick,
+	address_conflict_tick,
 	tick_electors,
 	gateway_reach_tick,
 	port_watch_tick,

@@ -350,6 +350,15 @@ may_stay(struct keeper *keeper, const char *name)
 	return decide_address_stays(name, all, n);
 }
 
+static void
+begin_dropping(struct keeper *keeper)
+{
+	struct addresses *addresses = &keeper->addresses;
+
+	keeper->io->background_task_begin(
+	    &addresses->dropper, drop_all, addresses->held, on_dropped, keeper);
+}
+
 void
 addresses_drop(struct keeper *keeper, const char *reason, bool keeps_paused)
 {
@@ -369,8 +378,22 @@ addresses_drop(struct keeper *keeper, const char *reason, bool keeps_paused)
 	if (!any)
 		return;
 	log_error("the clients' addresses are removed: %s", reason);
-	keeper->io->background_task_begin(
-	    &addresses->dropper, drop_all, addresses->held, on_dropped, keeper);
+	begin_dropping(keeper);
+}
+
+void
+addresses_yield(struct keeper *keeper, const char *address, const char *node)
+{
+	struct addresses *addresses = &keeper->addresses;
+
+	if (background_task_is_under_way(&addresses->dropper))
+		return;
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
+		addresses->held[i].is_being_dropped =
+		    strcmp(addresses->held[i].address, address) == 0;
+	log_error("%s is also on the primary %s: it is removed from this node",
+	    address, node);
+	begin_dropping(keeper);
 }
 
 bool

@@ -106,6 +106,10 @@ uint32_t addresses_hash(const char *address);
 void addresses_drop(
     struct keeper *keeper, const char *reason, bool keeps_paused);
 
+/* As addresses_drop(), for one address that the primary `node` has too. */
+void addresses_yield(
+    struct keeper *keeper, const char *address, const char *node);
+
 /* True while addresses are being removed. No address may be added meanwhile. */
 bool addresses_are_dropped(const struct keeper *keeper);
 

@@ -7,6 +7,7 @@
 #include "keeper/api/request.h"
 #include "keeper/core/lease/addresses.h"
 #include "keeper/core/lease/node_lease.h"
+#include "keeper/database.h"
 #include "keeper/keeper.h"
 #include "keeper/services/group/connection.h"
 #include "lib/text.h"
@@ -144,4 +145,30 @@ address_conflict_ask(struct keeper *keeper, const struct request *request,
 	    answer->around.primary, connection_name_of(keeper, claim->node));
 	why_set(&answer->why, "%s has the address and should not",
 	    answer->around.primary);
+}
+
+void
+address_conflict_tick(struct database *database, struct moment now)
+{
+	struct keeper *keeper = database->keeper;
+	const struct record *record = view_record(&database->view);
+	const struct report *primary;
+
+	if (record == NULL || record->primary.node == database->self ||
+	    !addresses_any(keeper))
+		return;
+	primary = peers_find(&database->peers, record->primary.node, now);
+	if (primary == NULL || !report_is_primary(primary))
+		return;
+	for (unsigned i = 0; i < ADDRESSES_MAX; i++) {
+		const struct held_address *held = &keeper->addresses.held[i];
+
+		if (held->address[0] != '\0' &&
+		    (held->database[0] == '\0' ||
+			strcmp(held->database, database->name) == 0) &&
+		    lease_has_hash(node_lease_lease(keeper),
+			record->primary.node, addresses_hash(held->address)))
+			addresses_yield(keeper, held->address,
+			    peers_name(&database->peers, record->primary.node));
+	}
 }

@@ -21,6 +21,7 @@
 #include "lib/moment.h"
 
 struct answer;
+struct database;
 struct keeper;
 struct request;
 struct wire_packet;
@@ -64,5 +65,12 @@ bool address_conflict_on_packet(struct keeper *keeper, uint32_t sender,
  * solved. */
 void address_conflict_ask(struct keeper *keeper, const struct request *request,
     struct moment now, struct answer *answer);
+
+/*
+ * Removes an address that was assigned to this node, if the primary has it too.
+ * With lease=soft a node keeps its addresses while its keeper does not run, and
+ * the other nodes may move them meanwhile.
+ */
+void address_conflict_tick(struct database *database, struct moment now);
 
 #endif

@@ -86,6 +86,29 @@ a_pause_spares_an_isolated_primary_and_promotes_no_other(void)
 	run(cut_off_paused_primary);
 }
 
-CHECK_CASES(without_the_other_keepers_a_primary_is_killed,
+static void
+return_to_a_moved_address(void)
+{
+	node_kill_keeper(cast.primary, SOON_MS);
+	cast.primary->side = 1;
+	cast.primary->resource.joins_at = NEVER;
+	CHECK(AWAIT(script_standby_serves()) && cast.primary->has_address);
+	cast.primary->side = 0;
+	cast.primary->keeper_starts_at = world.now;
+	node_wake(cast.primary, world.now);
+	CHECK(AWAIT(!cast.primary->has_address));
+	cast.primary->resource.joins_at = world.now;
+}
+
+static void
+a_returning_keeper_removes_an_address_that_has_moved(void)
+{
+	struct sim_config config = script_unfenced_config();
+
+	script_run(&config, return_to_a_moved_address);
+}
+
+CHECK_CASES(a_returning_keeper_removes_an_address_that_has_moved,
+    without_the_other_keepers_a_primary_is_killed,
     a_keeper_that_is_killed_and_returns_leaves_its_primary_running,
     a_pause_spares_an_isolated_primary_and_promotes_no_other)
