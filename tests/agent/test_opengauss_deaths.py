@@ -49,8 +49,9 @@ def test_the_rebuild_after_a_late_panic_waits_for_the_dump_or_an_order(bed, is_o
     n2.kill(signal.SIGSEGV)
     wait_for("the dump begins", lambda: ") t " in read(f"/proc/{crashed}/stat"))
     expect(n2.agent("stop"), OK)
-    with open(max(glob.glob(f"{n2.datadir}/pg_log/*.log")), "a", encoding="ascii") as log:
-        log.write("PANIC:  WAL contains references to invalid pages\n")
+    with open(max(glob.glob(f"{n2.datadir}/pg_log/*.log")), "r+", encoding="ascii") as log:
+        prefix = [line for line in log if "entering standby mode" in line][-1].partition("LOG:")[0]
+        log.write(f"{prefix}PANIC:  WAL contains references to invalid pages\n")
     expect(n2.agent("start"), OK)
     expect(n2.monitor(), DEGRADED, "gaussha rebuild gives up the dump")
     if is_ordered:
