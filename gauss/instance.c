@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "gauss/files/outside_parts.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/trusted_path.h"
 #include "gauss/owner.h"
@@ -59,11 +60,13 @@ instance_storage_is_supported(const struct instance *instance, struct why *why)
 /* A walreceiver's name if application_name is not set. */
 #define APPLICATION_NAME_DEFAULT "walreceiver"
 
+#define BUILD_MARKER "build_completed.start"
+
 /* A full build empties the data directory, except for its two marker files. */
 static bool
 is_being_built(const struct instance *instance)
 {
-	return owner_file_exists(instance, "build_completed.start") ||
+	return owner_file_exists(instance, BUILD_MARKER) ||
 	       owner_file_exists(instance, "gs_build.pid");
 }
 
@@ -511,10 +514,56 @@ instance_close_directory(const struct instance *instance)
 	return is_closed;
 }
 
+/*
+ * A full build deletes the tablespaces, then the WAL, then the other files, and
+ * writes its marker only afterwards. A server would start without some files of
+ * a tablespace. If the build ended before it reached its source, nothing has
+ * changed since it stored its pid, and the data is intact.
+ *
+ * gaussdb.state shows the build until a server has started.
+ */
+static bool
+has_build_deleted_files(const struct instance *instance)
+{
+	struct owner_euid saved_ids;
+	struct state_file state;
+	struct stat begun;
+	bool has_deleted;
+	char pid[32];
+
+	if (owner_file_read(instance, "gs_build.pid", pid, sizeof(pid)) <= 0 ||
+	    strtol(pid, NULL, 10) <= 0 ||
+	    owner_file_stat(instance, "gs_build.pid", &begun) != 0 ||
+	    !server_state_file_read(instance, &state) || !state.is_full_build ||
+	    !owner_euid_switch(instance, &saved_ids))
+		return false;
+	has_deleted =
+	    owner_file_stat(instance, "pg_xlog", &(struct stat){ 0 }) ==
+		-ENOENT ||
+	    outside_parts_have_changed(instance->datadir, &begun.st_mtim);
+	owner_euid_restore(&saved_ids);
+	return has_deleted;
+}
+
 bool
 instance_is_half_built(const struct instance *instance)
 {
-	return owner_file_exists(instance, "build_completed.start");
+	return owner_file_exists(instance, BUILD_MARKER) ||
+	       has_build_deleted_files(instance);
+}
+
+bool
+instance_mark_half_built(const struct instance *instance, struct why *why)
+{
+	int error;
+
+	if (owner_file_exists(instance, BUILD_MARKER) ||
+	    !has_build_deleted_files(instance))
+		return true;
+	error = owner_file_write(instance, BUILD_MARKER, "", 0);
+	return error == 0 ||
+	       why_fail(why, BUILD_MARKER " in %s cannot be written: %s",
+		   instance->datadir, strerror(-error));
 }
 
 static bool

@@ -117,9 +117,16 @@ const char *const *instance_environment(const struct instance *instance);
  */
 bool instance_close_directory(const struct instance *instance);
 
-/* Returns true if a full build was started and not finished: the server must
- * not be started. */
+/* Returns true if a build has changed the data and has not finished: the server
+ * must not be started. */
 bool instance_is_half_built(const struct instance *instance);
+
+/*
+ * Writes gs_ctl's marker of an unfinished build, if a build was interrupted
+ * while it deleted the data. Call it before the next build, which replaces the
+ * other evidence. Returns false and sets *why if the marker cannot be written.
+ */
+bool instance_mark_half_built(const struct instance *instance, struct why *why);
 
 /*
  * Removes files that a killed gs_ctl has left and that would promote or demote

@@ -90,6 +90,36 @@ outside_parts_learn(struct last_run *last)
 	globfree(&links);
 }
 
+static bool
+has_changed_since(const char *path, const struct timespec *since)
+{
+	struct stat st;
+
+	return stat(path, &st) == 0 &&
+	       (st.st_mtim.tv_sec != since->tv_sec
+		       ? st.st_mtim.tv_sec > since->tv_sec
+		       : st.st_mtim.tv_nsec >= since->tv_nsec);
+}
+
+bool
+outside_parts_have_changed(const char *directory, const struct timespec *since)
+{
+	static const char *const patterns[] = { "pg_xlog/", "pg_tblspc/",
+		"pg_tblspc/*/", "pg_tblspc/*/PG_*/", "pg_tblspc/*/PG_*/*/" };
+	bool has_changed = false;
+
+	for (size_t i = 0; i < sizeof(patterns) / sizeof(patterns[0]); i++) {
+		glob_t found;
+
+		(void)list_below(directory, patterns[i], &found);
+		for (size_t j = 0; j < found.gl_pathc; j++)
+			has_changed |=
+			    has_changed_since(found.gl_pathv[j], since);
+		globfree(&found);
+	}
+	return has_changed;
+}
+
 /*
  * Checks whether a WAL or tablespace directory has data. The names of WAL files
  * and of the directories of databases begin with a digit.

@@ -14,6 +14,7 @@
 
 struct instance;
 struct last_run;
+struct timespec;
 struct why;
 
 /* Sets last->wal and last->tablespaces from the links in last->directory. */
@@ -24,6 +25,13 @@ void outside_parts_learn(struct last_run *last);
  * last->directory.
  */
 void outside_parts_add_tablespace(struct last_run *last, const char *location);
+
+/*
+ * Returns true if a file was added to or deleted from the WAL or a tablespace
+ * of the data directory, at or after the given time.
+ */
+bool outside_parts_have_changed(
+    const char *directory, const struct timespec *since);
 
 /* Renames each outside WAL or tablespace directory that has data to
  * NAME.before-TIME. node_name is the server's pgxc_node_name. Returns false and

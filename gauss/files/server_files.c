@@ -213,9 +213,13 @@ enum {
 	AT_STATE = 8,
 	AT_LSN = 16,
 	AT_TERM = 24,
+	AT_BUILD_MODE = 32,
 	AT_PERCENT = 56,
 	AT_REASON = 64,
 };
+
+/* The value at AT_BUILD_MODE for a full build, also from a standby. */
+#define FULL_BUILD 2
 
 static const enum role roles[] = {
 	ROLE_UNKNOWN,
@@ -297,6 +301,9 @@ server_state_file_parse(
 	ret_state->lsn.bytes = number_at(bytes, AT_LSN, 8);
 	ret_state->term = number_at(bytes, AT_TERM, 8);
 	ret_state->building = ret_state->db_state == DB_STATE_BUILDING;
+	ret_state->is_full_build =
+	    ret_state->building &&
+	    number_at(bytes, AT_BUILD_MODE, 4) == FULL_BUILD;
 	ret_state->percent = ret_state->building ? percent_of(bytes) : -1;
 	ret_state->written = 0;
 	return true;

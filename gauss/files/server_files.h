@@ -104,7 +104,8 @@ struct state_file {
 	 */
 	uint64_t term;
 	bool building; /* written by a build, not by a server */
-	int percent;   /* progress of the build, 0 to 100; -1 if unknown */
+	bool is_full_build;
+	int percent; /* progress of the build, 0 to 100; -1 if unknown */
 	time_t
 	    written; /* modification time; 0 from server_state_file_parse() */
 };

@@ -712,6 +712,8 @@ gs_ctl_begin_build(const struct instance *instance, const char *mode,
 	if (!is_build_mode(mode))
 		return why_fail(
 		    why, "%.32s is no way to build a standby", mode);
+	if (!instance_mark_half_built(instance, why))
+		return false;
 	/* Remove the pid of the previous build; otherwise it would be read
 	 * until gs_ctl has written its own. */
 	(void)owner_file_remove(instance, "gs_build.pid");

@@ -44,6 +44,33 @@ def test_a_half_built_directory_is_built_from_the_primary(bed):
     assert "stand-down" in asked[asked.index("unregister"):], asked
 
 
+def fail_full_build(n1, n2):
+    """Stops both servers, and leaves a full build on n2 that has found no source."""
+    os.makedirs(f"{n2.datadir}-space/PG_9.2_201611171_dn/5")
+    os.symlink(f"{n2.datadir}-space", f"{n2.datadir}/pg_tblspc/16400")
+    n2.write("pg_tblspc/16400/PG_9.2_201611171_dn/5/16401", "rows")
+    expect(n2.agent("stop"), OK)
+    expect(n1.agent("stop"), OK)
+    assert n2.gs_ctl("build", "-b", "full", "-q").returncode == 1
+    assert not os.path.exists(f"{n2.datadir}/build_completed.start")
+
+
+@pytest.mark.parametrize("deleted", ["pg_tblspc/16400/PG_9.2_201611171_dn/5/16401", "pg_xlog"])
+def test_data_that_a_build_has_begun_to_delete_is_not_started(bed, deleted):
+    n1, n2 = cluster(bed, 2)
+    fail_full_build(n1, n2)
+    os.unlink(f"{n2.datadir}/{deleted}")
+    expect(n2.agent("start", rebuild="never"), ERROR, "rebuild=never")
+    assert not n2.processes()
+
+
+def test_data_that_a_failed_build_has_not_touched_is_started(bed):
+    n1, n2 = cluster(bed, 2)
+    fail_full_build(n1, n2)
+    expect(n2.agent("start", rebuild="never"), OK)
+    n2.await_up()
+
+
 def test_data_that_a_rule_counts_on_is_not_rebuilt(bed):
     _, n2 = cluster(bed, 2)
     expect(n2.agent("stop"), OK)

@@ -196,7 +196,9 @@ def receive(options, peer, mode, words):
 
 
 def clear(options):
-    for name in os.listdir(options.datadir):
+    """Deletes the tablespaces first and then the WAL, as gs_ctl does."""
+    first = [name for name in ("pg_tblspc", "pg_xlog") if os.path.lexists(options.path(name))]
+    for name in first + sorted(set(os.listdir(options.datadir)) - set(first)):
         path = options.path(name)
         if name in KEPT:
             continue
@@ -253,9 +255,9 @@ def full(options, name, roles, prefix=""):
         return False
     say("connected to server success, build started.")
     keep_hba(options)
-    touch(options, "build_completed.start")
     clear(options)
     say("clear old target dir success")
+    touch(options, "build_completed.start")
     say("create build tag file success")
     say("create build tag file again success")
     say("get system identifier success")

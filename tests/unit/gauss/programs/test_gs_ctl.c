@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "gauss/programs/server_start.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
@@ -273,11 +274,9 @@ static void
 a_number_that_is_no_gs_ctl_builds_nothing(void)
 {
 	struct scratch scratch = scratch_with("gs_ctl", TELL_CALL);
-	char text[16];
 	int percent;
 
-	snprintf(text, sizeof(text), "%d", (int)getpid());
-	scratch_file(&scratch, "gs_build.pid", text);
+	scratch_file(&scratch, "gs_build.pid", "1");
 	CHECK_EQ(gs_ctl_build_progress(&instance, &percent), BUILD_FAILED);
 	scratch_file(&scratch, "gs_build.pid", "0");
 	scratch_file(&scratch, "build_completed.start", "");
@@ -285,7 +284,29 @@ a_number_that_is_no_gs_ctl_builds_nothing(void)
 	drop(&scratch);
 }
 
-CHECK_CASES_WITH(check_need_root, NULL, a_start_is_always_as_a_standby,
+/* The next build replaces gs_build.pid, whose time shows the deletion. */
+static void
+a_build_marks_what_the_last_one_has_deleted(void)
+{
+	struct scratch scratch = scratch_with("gs_ctl", TELL_CALL);
+	const uint32_t full_build[18] = { [0] = 3, [2] = 7, [8] = 2 };
+	struct gs_ctl_child child;
+
+	scratch_file(&scratch, "gs_build.pid", "4194303");
+	CHECK(!instance_is_half_built(&instance));
+	CHECK_EQ(owner_file_write(&instance, "gaussdb.state", full_build,
+		     sizeof(full_build)),
+	    0);
+	CHECK(instance_is_half_built(&instance));
+	CHECK(gs_ctl_begin_build(&instance, "full", "", &child, &why));
+	gs_ctl_end(&child);
+	CHECK(!scratch_has(&scratch, "gs_build.pid"));
+	CHECK(instance_is_half_built(&instance));
+	drop(&scratch);
+}
+
+CHECK_CASES_WITH(check_need_root, NULL,
+    a_build_marks_what_the_last_one_has_deleted, a_start_is_always_as_a_standby,
     a_server_without_a_collector_has_its_log_on_the_disk,
     what_it_said_last_is_told, its_output_takes_no_space_in_run,
     a_failover_ends_with_its_file, a_failover_dies_with_its_caller,
