@@ -74,6 +74,16 @@ open_archive(const struct arguments *arguments, const char *owner,
 	return true;
 }
 
+/* Without its rules, a port that the administrator has restricted would be
+ * opened. */
+static bool
+knows_firewall(const struct prepare_facts *facts, struct why *why)
+{
+	return facts->firewall_error.text[0] == '\0' ||
+	       why_fail(why, "firewalld's rules cannot be read: %s",
+		   facts->firewall_error.text);
+}
+
 static bool
 observe(void *state, struct why *why)
 {
@@ -82,6 +92,7 @@ observe(void *state, struct why *why)
 
 	prepare_observe(arguments->port, &it->facts);
 	if (!has_versions(&it->facts, why) ||
+	    !knows_firewall(&it->facts, why) ||
 	    (arguments->password_file[0] != '\0' &&
 		!password_read(arguments->password_file, PASSWORD_NEW,
 		    it->password, why)) ||

@@ -103,24 +103,35 @@ mentions(const char *text, const char *item)
 
 /*
  * Returns true if firewalld's default zone has this item. kind is "service",
- * "port" or "rich-rule".
+ * "port" or "rich-rule". Sets facts->firewall_error if firewall-cmd gives no
+ * answer.
  */
 static bool
-query_zone(const char *kind, const char *item, bool is_permanent)
+query_zone(const char *kind, const char *item, bool is_permanent,
+    struct prepare_facts *facts)
 {
+	static struct run tool;
+	struct why why;
 	char option[PREPARE_RULE_MAX + 32];
 	const char *const permanent[] = { "firewall-cmd", "--permanent", option,
 		NULL };
 	const char *const running[] = { "firewall-cmd", option, NULL };
 
 	snprintf(option, sizeof(option), "--query-%s=%s", kind, item);
-	return succeeds(is_permanent ? permanent : running);
+	if (facts->firewall_error.text[0] != '\0')
+		return false;
+	if (tool_run(is_permanent ? permanent : running, &tool, &why))
+		return true;
+	if (tool.exit_status < 0)
+		facts->firewall_error = why;
+	return false;
 }
 
 static bool
-default_zone_has(const char *kind, const char *item)
+default_zone_has(
+    const char *kind, const char *item, struct prepare_facts *facts)
 {
-	return query_zone(kind, item, true);
+	return query_zone(kind, item, true, facts);
 }
 
 /*
@@ -132,7 +143,7 @@ static bool
 is_open(const char *zones, const char *kind, const char *item,
     struct prepare_facts *facts)
 {
-	if (default_zone_has(kind, item))
+	if (default_zone_has(kind, item, facts))
 		return true;
 	facts->is_narrowed |= mentions(zones, item);
 	return false;
@@ -153,7 +164,7 @@ observe_cluster_service(const char *zones, struct prepare_facts *facts)
 	    access(FIREWALLD_SET_FILE(FIREWALLD_SET_IPV6), F_OK) == 0;
 	facts->has_order = access(FIREWALLD_ORDER_FILE, F_OK) == 0;
 	facts->has_service_rules = default_zone_has(
-	    "rich-rule", FIREWALLD_SERVICE_RULE(FIREWALLD_SET_IPV6));
+	    "rich-rule", FIREWALLD_SERVICE_RULE(FIREWALLD_SET_IPV6), facts);
 	facts->opens_service = is_open(facts->has_service_rules ? "" : zones,
 	    "service", FIREWALLD_SERVICE, facts);
 	facts->is_open = facts->opens_service ||
@@ -173,8 +184,11 @@ observe_firewall(unsigned port, struct prepare_facts *facts)
 	facts->has_firewall = proc_daemon_runs("firewalld", NULL);
 	if (!facts->has_firewall)
 		return;
-	(void)tool_run_into(list, moment_after(moment_now(), TOOL_MS), &tool,
-	    zones, sizeof(zones), &why);
+	if (!tool_run_into(list, moment_after(moment_now(), TOOL_MS), &tool,
+		zones, sizeof(zones), &why)) {
+		facts->firewall_error = why;
+		return;
+	}
 	observe_cluster_service(zones, facts);
 	facts->is_open &= is_open(zones, "port", "5415/udp", facts);
 	/*
@@ -183,15 +197,15 @@ observe_firewall(unsigned port, struct prepare_facts *facts)
 	snprintf(
 	    item, sizeof(item), "%u-%u/tcp", port, port + INSTANCE_PORTS_ABOVE);
 	facts->admits_clients = facts->admits_nodes =
-	    default_zone_has("port", item);
+	    default_zone_has("port", item, facts);
 	if (facts->admits_nodes)
 		return;
 	snprintf(item, sizeof(item), "%u/tcp", port);
 	facts->admits_clients = is_open(zones, "port", item, facts);
 	decide_prepare_rule(FIREWALLD_SET_IPV6, port, item);
-	facts->admits_nodes = default_zone_has("rich-rule", item);
+	facts->admits_nodes = default_zone_has("rich-rule", item, facts);
 	facts->lacks_reload =
-	    facts->admits_nodes && !query_zone("rich-rule", item, false);
+	    facts->admits_nodes && !query_zone("rich-rule", item, false, facts);
 	facts->is_serving = sockets_have_other_listener(port, 1, (uid_t)-1);
 }
 

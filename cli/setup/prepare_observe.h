@@ -12,6 +12,7 @@
 #include "cli/check/fitness.h"
 #include "cli/setup/plan_host.h"
 #include "lib/account.h"
+#include "lib/why.h"
 
 struct prepare_service {
 	const char *name; /* the service's name; NULL if it is not installed */
@@ -24,6 +25,8 @@ struct prepare_facts {
 	struct prepare_service pcsd, clock;
 	bool keeps_time; /* another time service runs */
 	bool has_firewall;
+	/* Why firewalld's rules are unknown; empty if they are known. */
+	struct why firewall_error;
 	bool is_open; /* the cluster's ports are open to the nodes */
 	/* lib/firewalld_sets.h explains the firewall rules checked below. */
 	/* firewalld's service for the cluster is open to every host. */

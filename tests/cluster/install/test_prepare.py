@@ -34,7 +34,8 @@ STATE = ("find /etc /opt/openGauss /home/omm /var/lib/opengauss /dev/watchdog /r
 # In place of programs that a lab's nodes lack.
 PROGRAMS = {
     "firewall-cmd": """for word; do case $word in
---query-*) grep -qxF -e "--add-${word#--query-}" /root/firewall; exit;;
+--query-*) test ! -e /root/firewall-dies || kill $$
+    grep -qxF -e "--add-${word#--query-}" /root/firewall; exit;;
 --list-all-zones) cat /root/firewall;;
 --add-*) echo "$word" >>/root/firewall;;
 esac; done""",
@@ -284,6 +285,8 @@ class Prepare(unittest.TestCase):
                 "name=high-availability accept' >/root/firewall")
         self.assert_nothing_is_left("n2")
         self.assertIn("the site's own rules", self.prepare("n2").stdout)
+        self.on("n2", "touch /root/firewall-dies")
+        self.assertIn("nothing was done: firewalld's rules cannot be read", self.prepare("n2").stderr)
 
     def test_softdog_replaces_an_untrusted_watchdog_now_and_after_a_boot(self):
         def plan():
