@@ -748,24 +748,16 @@ void
 kept_copy_find_damaged(
     const struct instance *instance, char *ret_name, size_t size)
 {
-	const char *own = instance->datadir;
-	const int nparent = (int)parent_length(own);
-	DIR *parent = open_parent(instance, nparent);
-	const struct dirent *entry;
-	char path[KEPT_DIRECTORY_MAX];
+	static struct instance copy;
+	const size_t nparent = parent_length(instance->datadir);
+	DIR *parent = open_parent(instance, (int)nparent);
 
 	ret_name[0] = '\0';
 	if (parent == NULL)
 		return;
-	while ((entry = readdir(parent)) != NULL) {
-		snprintf(path, sizeof(path), "%.*s%s/" DAMAGED, nparent, own,
-		    entry->d_name);
-		if (strncmp(path, own, strlen(own)) == 0 &&
-		    fnmatch(COPY_SUFFIX "/" DAMAGED, path + strlen(own), 0) ==
-			0 &&
-		    owner_file_exists(instance, path))
-			snprintf(ret_name, size, "%s", entry->d_name);
-	}
+	while (next_copy(parent, instance, &copy))
+		if (owner_file_exists(&copy, DAMAGED))
+			snprintf(ret_name, size, "%s", copy.datadir + nparent);
 	closedir(parent);
 }
 
