@@ -69,10 +69,11 @@ find_unsafe_failover(const struct database *database, struct moment now,
     struct findings *findings)
 {
 	bool has_primary = peers_primary(&database->peers, now) != NULL;
+	/* The results are judged once a second, and may still show a primary.
+	 */
 	bool is_overdue =
 	    !has_primary &&
-	    decide_is_overdue(
-		&database->result_watch.results.primary, RESULT_MS);
+	    database->result_watch.results.primary.ms >= RESULT_MS;
 	static struct forecast_facts facts;
 	struct finding *finding;
 	struct why why;

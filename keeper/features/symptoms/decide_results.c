@@ -178,24 +178,48 @@ judge_primary(
 	results->archive.ms = results->archive.last_ms = 0;
 }
 
+/*
+ * Counts the time without a primary that commits. Waiting commits and a lost
+ * node are noticed only after some seconds, which are added afterwards.
+ */
+static void
+judge_service(struct results *results, const struct result_facts *facts,
+    int64_t step_ms, struct moment now)
+{
+	const struct report *primary = peers_primary(facts->peers, now);
+	struct absence *absence = &results->primary;
+	int64_t late_ms = results->primary_unheard_ms;
+	bool is_missing = !facts->follows_region;
+
+	results->primary_unheard_ms = 0;
+	if (primary != NULL) {
+		is_missing = facts->lacks_standbys ||
+			     primary->service.cause != WAIT_NONE ||
+			     primary->trouble.kind == TROUBLE_STALL;
+		late_ms = (int64_t)primary->service.waited_s * 1000;
+		results->primary_unheard_ms = moment_between_ms(
+		    peers_get(facts->peers, primary->node)->received_at, now);
+	}
+	if (is_missing)
+		absence->ms += late_ms < absence->present_ms
+				   ? late_ms
+				   : absence->present_ms;
+	note_absence(absence, is_missing, step_ms);
+}
+
 void
 decide_results(struct results *results, const struct result_facts *facts,
     struct moment now)
 {
 	const struct report *primary = peers_primary(facts->peers, now);
 	bool has_source = primary != NULL || facts->follows_region;
-	bool do_commits_wait =
-	    primary != NULL &&
-	    (facts->lacks_standbys || primary->service.cause != WAIT_NONE ||
-		primary->trouble.kind == TROUBLE_STALL);
 	int64_t step_ms = moment_between_ms(results->judged_at, now);
 
 	if (step_ms > STEP_MAX_MS)
 		step_ms = STEP_MAX_MS;
 	results->judged_at = now;
 	list_standbys(results, facts);
-	note_absence(
-	    &results->primary, !has_source || do_commits_wait, step_ms);
+	judge_service(results, facts, step_ms, now);
 	judge_primary(results, primary, step_ms);
 	/*
 	 * Without a primary no standby can stream, so that time is not counted

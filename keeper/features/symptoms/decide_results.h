@@ -69,6 +69,8 @@ struct results {
 	struct moment judged_at;
 	/* A primary also counts as missing while its commits wait. */
 	struct absence primary, logins, commits, archive;
+	/* The age of the primary's report at the last check. */
+	int64_t primary_unheard_ms;
 	struct lsn archived;
 	/* The list also includes the primary, whose stream never counts as
 	 * missing. */

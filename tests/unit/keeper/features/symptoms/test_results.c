@@ -163,6 +163,25 @@ time_without_a_primary_is_not_held_against_a_standby(void)
 }
 
 static void
+the_time_until_an_outage_was_noticed_counts_too(void)
+{
+	struct results *results = &database->result_watch.results;
+
+	(void)after_s(100);
+	primary.service.cause = WAIT_TOO_FEW;
+	primary.service.waited_s = 3;
+	(void)after_s(1);
+	CHECK_EQ(results->primary.ms, 3000);
+	primary.service = (struct service_state){ 0 };
+	(void)after_s(2);
+	now = moment_after(now, 2000);
+	decide_results(results, &facts, now);
+	primary.running = false;
+	(void)after_s(1);
+	CHECK_EQ(results->primary.ms, 5000);
+}
+
+static void
 a_node_that_only_votes_is_no_standby(void)
 {
 	facts.nlisted = 3;
@@ -285,6 +304,7 @@ CHECK_CASES_WITH(set_up, tear_down,
     a_rebuild_is_not_advised_for_a_server_that_only_lacks_wal,
     only_the_first_new_stream_gets_time_for_its_wal,
     time_without_a_primary_is_not_held_against_a_standby,
+    the_time_until_an_outage_was_noticed_counts_too,
     a_node_that_only_votes_is_no_standby, the_wait_for_a_dump_is_named,
     a_failed_start_is_the_cause_and_no_finding_of_its_own,
     a_copy_must_advance_and_a_repeated_one_must_get_further,
