@@ -230,7 +230,34 @@ the_time_of_a_stall_counts_as_time_without_a_primary(void)
 	run(lose_stalled_primary);
 }
 
-CHECK_CASES(the_time_of_a_stall_counts_as_time_without_a_primary,
+static void
+lose_two_primaries(void)
+{
+	struct node *watcher = cast.primary, *heir;
+
+	world.unscheduled = world.members;
+	server_kill(cast.primary);
+	CHECK(AWAIT(judge_finding(watcher, FINDING_NO_PRIMARY) != NULL));
+	world.unscheduled = 0;
+	CHECK(AWAIT(script_standby_serves()));
+	heir = judge_primary();
+	world_pass(REPORTED_MS);
+	world.unscheduled = world.members;
+	server_kill(heir);
+	CHECK(AWAIT(peers_primary(&watcher->keeper.databases.all[0].peers,
+			(here = watcher, sim_moment_now())) == NULL));
+	CHECK(judge_finding(watcher, FINDING_NO_PRIMARY) != NULL);
+	world.unscheduled = 0;
+}
+
+static void
+a_second_loss_after_a_long_outage_is_reported_at_once(void)
+{
+	run(lose_two_primaries);
+}
+
+CHECK_CASES(a_second_loss_after_a_long_outage_is_reported_at_once,
+    the_time_of_a_stall_counts_as_time_without_a_primary,
     a_long_tolerance_does_not_delay_the_finding_about_a_lost_standby,
     a_stall_of_all_disks_stops_no_server,
     a_stalled_primary_hands_over_to_the_node_whose_disk_works,
