@@ -339,14 +339,14 @@ make_backup(struct backup_run *run, struct why *why)
  * the lock.
  */
 static bool
-work_locked(struct backup_run *run, bool is_forced, struct why *why)
+work_locked(struct backup_run *run, enum backup_demand demand, struct why *why)
 {
 	enum backup_work work;
 	bool ok;
 
 	if (!observe_catalog(run, why) || !observe_result(run, why))
 		return false;
-	work = is_forced ? BACKUP_WORK_MAKE : decide_backup_work(&run->facts);
+	work = decide_backup_demanded(&run->facts, demand);
 	run->facts.result = decide_backup_result(&run->facts);
 	if (work == BACKUP_WORK_MAKE)
 		return make_backup(run, why);
@@ -459,14 +459,15 @@ explain_busy(struct backup_run *run, struct why *why)
  * backup_run_now().
  */
 static int
-work(struct backup_run *run, bool is_forced, struct why *why)
+work(struct backup_run *run, enum backup_demand demand, struct why *why)
 {
-	const int fd = take_lock(run, BACKUP_LOCK_MAKE, is_forced, why);
+	const int fd =
+	    take_lock(run, BACKUP_LOCK_MAKE, demand != BACKUP_IF_DUE, why);
 	bool ok;
 
 	if (fd < 0)
 		return fd == -EAGAIN ? explain_busy(run, why) : -1;
-	ok = work_locked(run, is_forced, why);
+	ok = work_locked(run, demand, why);
 	close(fd);
 	return ok ? 1 : -1;
 }
@@ -626,13 +627,14 @@ prove_and_delete(struct backup_run *run, struct why *why)
 }
 
 int
-backup_run_now(struct backup_run *run, struct why *why)
+backup_run_now(
+    struct backup_run *run, enum backup_demand demand, struct why *why)
 {
 	int result;
 
 	if (!backup_run_observe(run, why) || !backup_run_has_role(run, why))
 		return -1;
-	result = work(run, true, why);
+	result = work(run, demand, why);
 	if (result <= 0 || run->facts.config.options.skips_proofs)
 		return result;
 	if (run->facts.config.is_off)
@@ -730,14 +732,14 @@ static bool
 do_due_work(struct backup_run *run, struct why *why)
 {
 	const struct backup_facts *facts = &run->facts;
-	const bool ok = !has_work(facts) || work(run, false, why) >= 0;
+	const bool ok = !has_work(facts) || work(run, BACKUP_IF_DUE, why) >= 0;
 	struct why other;
 
 	if (facts->catalog.system_identifier == 0 || !has_proof_work(facts))
 		return ok;
 	if (ok)
 		return prove(run, false, why) &&
-		       (!has_work(facts) || work(run, false, why) >= 0);
+		       (!has_work(facts) || work(run, BACKUP_IF_DUE, why) >= 0);
 	if (!prove(run, false, &other))
 		(void)output_failure(&other);
 	return false;

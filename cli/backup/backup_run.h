@@ -51,12 +51,13 @@ bool backup_run_has_role(const struct backup_run *run, struct why *why);
 bool backup_run_store(const char *name, const char *value, struct why *why);
 
 /*
- * Makes a backup, and deletes the old ones that are no longer needed. The trial
- * restore is left to the backup timer, unless the schedule is off. Returns 1 on
- * success, -1 on failure, or 0 if another backup is running. Sets *why unless
- * it returns 1.
+ * Makes a backup if demand asks for one once the storage is locked, and deletes
+ * the old ones that are no longer needed. The trial restore is left to the
+ * backup timer, unless the schedule is off. Returns 1 on success, -1 on
+ * failure, or 0 if another backup is running. Sets *why unless it returns 1.
  */
-int backup_run_now(struct backup_run *run, struct why *why);
+int backup_run_now(
+    struct backup_run *run, enum backup_demand demand, struct why *why);
 
 /*
  * Called by the backup timer. Reports in a cluster property whether this node

@@ -683,7 +683,7 @@ make_first_backup(void *context, struct why *why)
 
 	if (backup_run_observe(run, why))
 		result = decide_backup_is_missing(&run->facts)
-			     ? backup_run_now(run, why)
+			     ? backup_run_now(run, BACKUP_IF_MISSING, why)
 			     : 1;
 	if (result == 0)
 		return (struct driver_step){ .verdict = DRIVER_WAIT,

@@ -92,7 +92,9 @@ make_now(const struct arguments *arguments)
 	(void)arguments;
 	interrupt_advise(
 	    "no good backup is lost; type the same command again to make this one");
-	return backup_run_now(&setup.run, &why) > 0 ? 0 : output_failure(&why);
+	return backup_run_now(&setup.run, BACKUP_ALWAYS, &why) > 0
+		   ? 0
+		   : output_failure(&why);
 }
 
 static bool

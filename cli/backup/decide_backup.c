@@ -259,6 +259,17 @@ decide_backup_work(const struct backup_facts *facts)
 		   : BACKUP_WORK_NONE;
 }
 
+enum backup_work
+decide_backup_demanded(
+    const struct backup_facts *facts, enum backup_demand demand)
+{
+	if (demand == BACKUP_IF_DUE)
+		return decide_backup_work(facts);
+	return demand == BACKUP_ALWAYS || decide_backup_is_missing(facts)
+		   ? BACKUP_WORK_MAKE
+		   : BACKUP_WORK_NONE;
+}
+
 /* Returns the time of the last restore, or the start of the first backup after
  * the last upgrade, whichever is later; or 0. */
 static int64_t

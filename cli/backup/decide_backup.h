@@ -121,6 +121,19 @@ enum backup_work {
  */
 enum backup_work decide_backup_work(const struct backup_facts *facts);
 
+enum backup_demand {
+	BACKUP_IF_DUE,     /* the backup timer */
+	BACKUP_IF_MISSING, /* gaussha backup setup */
+	BACKUP_ALWAYS,     /* gaussha backup now */
+};
+
+/*
+ * Returns what the holder of the storage's lock must do. Another backup may
+ * have ended while it waited for that lock.
+ */
+enum backup_work decide_backup_demanded(
+    const struct backup_facts *facts, enum backup_demand demand);
+
 /*
  * Returns true if the backup is to be deleted, provided that gaussha backup is
  * not making one now. Unless trial restores are off, a good backup is deleted

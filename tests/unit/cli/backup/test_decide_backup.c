@@ -338,6 +338,22 @@ a_chain_is_deleted_as_a_whole(void)
 }
 
 static void
+the_setup_repeats_no_backup_that_it_has_waited_for(void)
+{
+	facts.config.since_s = TODAY - 60;
+	add(1, BACKUP_GOOD, 1);
+	CHECK_EQ(decide_backup_demanded(&facts, BACKUP_IF_MISSING),
+	    BACKUP_WORK_MAKE);
+	add(0, BACKUP_GOOD, 2);
+	CHECK_EQ(decide_backup_demanded(&facts, BACKUP_IF_MISSING),
+	    BACKUP_WORK_NONE);
+	CHECK_EQ(
+	    decide_backup_demanded(&facts, BACKUP_IF_DUE), BACKUP_WORK_NONE);
+	CHECK_EQ(
+	    decide_backup_demanded(&facts, BACKUP_ALWAYS), BACKUP_WORK_MAKE);
+}
+
+static void
 a_backup_without_a_tablespace_causes_a_new_one(void)
 {
 	add(1, BACKUP_GOOD, 1)->lacks_tablespace = true;
@@ -377,6 +393,7 @@ without_hot_standby_only_the_primary_makes_backups(void)
 CHECK_CASES(a_backup_is_deleted_only_when_a_newer_one_is_proven,
     a_failed_proof_causes_one_new_backup, restores_and_upgrades_shorten_no_span,
     a_chain_is_deleted_as_a_whole,
+    the_setup_repeats_no_backup_that_it_has_waited_for,
     a_backup_without_a_tablespace_causes_a_new_one,
     the_primary_steps_in_while_the_standbys_fail_in_turn,
     without_hot_standby_only_the_primary_makes_backups,
