@@ -6,7 +6,7 @@ import subprocess
 
 from tests.vm import network
 from tests.vm.guest import Guest
-from tests.vm.test_pair import PairCase
+from tests.vm.test_pair import PairCase, as_owner
 
 NAME, EXPORT, MOUNT = "n3", "/srv/backups", "/mnt"
 ADDRESS = network.address(NAME)
@@ -17,6 +17,9 @@ FSTAB = f"{ADDRESS}:{EXPORT} {MOUNT} nfs vers=4,hard,bg 0 0"
 LEASE_S, TIMER_S = 30, 10
 UNUSED = ("NetworkManager.service", "NetworkManager-wait-online.service", "firewalld.service", "chrony.service",
           "pcsd.service", "pcsd-ruby.service", "corosync.service", "pacemaker.service")
+# They have half of the stand-in's files, and an emulated backup takes its time by the file.
+DROP_TEMPLATES = [f'gsql -p 15400 -d postgres -c "{statement}"' for statement in (
+    "update pg_database set datistemplate = false", "drop database template0", "drop database template1")]
 # In the guests' time.
 BACKUP_S = 600
 
@@ -53,6 +56,7 @@ class StorageCase(PairCase):
             return False
         self.server = self.bed.guests[NAME] = Server(self.host, self.both()[0].run("id -u omm").strip(), behind_s)
         self.server.serve()
+        as_owner(self.primary, DROP_TEMPLATES)
         for guest in self.both():
             guest.run(f"echo '{FSTAB}' >>/etc/fstab && mkdir /etc/systemd/system/gaussha-backup.timer.d && "
                       f"printf '[Timer]\\nOnActiveSec={TIMER_S}\\nOnUnitInactiveSec={TIMER_S}\\nAccuracySec=1\\n' "
