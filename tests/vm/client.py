@@ -23,13 +23,13 @@ def is_standby(node):
 
 
 class Client:
-    def __init__(self, host, writer, journal):
+    def __init__(self, host, writer, journal, pause_ms):
         self.host, self.writer, self.followed = host, writer, Follower(journal)
         journal.unlink(missing_ok=True)
         subprocess.run([writer, "prepare", "--conninfo", conninfo()], check=True)
         self.process = subprocess.Popen(
             ["setpriv", "--pdeathsig", "KILL", writer, "run", "--conninfo", conninfo(), "--journal", journal,
-             "--pause-ms", str(25 * host.slow), "--limit-ms", str(1000 * host.slow)], process_group=0)
+             "--pause-ms", str(pause_ms * host.slow), "--limit-ms", str(1000 * host.slow)], process_group=0)
 
     def stop(self):
         self.process.kill()

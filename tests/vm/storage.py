@@ -49,6 +49,9 @@ class Server(Guest):
 class StorageCase(PairCase):
     """A pair that has mounted the storage."""
 
+    # Backups and proofs get only the processor time that the database leaves.
+    PAUSE_MS = 100
+
     def mount_storage(self, behind_s=0):
         """Starts the server, unless the previous case has left it running.  Returns whether it did."""
         self.server = self.bed.guests.get(NAME)

@@ -43,6 +43,8 @@ def as_owner(guest, commands):
 class PairCase(Case):
     """What the cases with two nodes share."""
 
+    PAUSE_MS = 25    # between the client's writes, in the guests' time
+
     def both(self):
         return [self.bed.guests[node] for node in network.NODES]
 
@@ -135,7 +137,7 @@ class PairCase(Case):
         self.wait_redundant()
         self.host.wait("the primary has the virtual IP", lambda: self.has_address(self.primary), 1)
         self.admit_client()
-        self.client = client.Client(self.host, BUILD / "writer", DIRECTORY / "journal")
+        self.client = client.Client(self.host, BUILD / "writer", DIRECTORY / "journal", self.PAUSE_MS)
         self.addCleanup(self.client.stop)
         self.client.wait_served()
         self.resets = {guest: guest.resets for guest in self.both()}
