@@ -83,19 +83,33 @@ warns_of_failover(const struct node *subject UNUSED)
 	return findings_find(&findings, FINDING_FAILOVER_UNSAFE) != NULL;
 }
 
+/* True while the keeper believes the last report of a lost node. */
+static bool
+tolerates_loss(const struct node *keeper)
+{
+	EACH_IN (other, keeper->ring_nodes)
+		if (!node_reaches(keeper, other))
+			return true;
+	return false;
+}
+
 /* Returns true if a result has been missing for long, and lately without a
  * finding. */
 static bool
-is_unreported(struct node *keeper, int64_t *ms, bool is_missing,
-    bool (*is_reported)(const struct node *subject), const struct node *subject)
+is_unreported(struct node *keeper, struct missing_result *result,
+    bool is_missing, bool (*is_reported)(const struct node *subject),
+    const struct node *subject)
 {
-	*ms = is_missing ? *ms + LOOK_MS : 0;
-	if (*ms <= MISSING_MS)
+	if (!is_missing)
+		*result = (struct missing_result){ 0 };
+	else if (!result->was_reported || !tolerates_loss(keeper))
+		result->ms += LOOK_MS;
+	if (result->ms <= MISSING_MS)
 		return false;
 	diagnose(keeper);
 	if (is_reported(subject))
-		*ms = MISSING_MS;
-	if (*ms <= MISSING_MS + UNREPORTED_MS)
+		*result = (struct missing_result){ MISSING_MS, true };
+	if (result->ms <= MISSING_MS + UNREPORTED_MS)
 		return false;
 	world_trace(keeper, "it lacks a finding about %s", subject->name);
 	return true;
@@ -146,24 +160,24 @@ check_missing(struct node *keeper, const struct node *primary)
 	/* A keeper cannot know at once that a new primary's commits wait. */
 	if (primary != NULL && primary->server.term != missing->term) {
 		missing->term = primary->server.term;
-		if (missing->commits_ms > MISSING_MS)
-			missing->commits_ms = MISSING_MS;
+		if (missing->commits.ms > MISSING_MS)
+			missing->commits.ms = MISSING_MS;
 	}
-	if (is_unreported(keeper, &missing->commits_ms,
+	if (is_unreported(keeper, &missing->commits,
 		can_diagnose(keeper) &&
 		    (primary == NULL || !world.config.has_regions ||
 			keeper->cluster == primary->cluster) &&
 		    world.now - world.last_commit.at > LOOK_MS,
 		warns_at_all, keeper))
 		judge_violation("F1: no commit returns, without a finding");
-	if (is_unreported(keeper, &missing->successor_ms,
+	if (is_unreported(keeper, &missing->successor,
 		is_informed && !has_successor(primary), warns_of_failover,
 		primary))
 		judge_violation(
 		    "F1: no node could take over, without a finding");
 	EACH_NODE (standby)
 		if (is_unreported(keeper,
-			&missing->stream_ms[standby - world.nodes],
+			&missing->stream[standby - world.nodes],
 			is_informed && standby != primary &&
 			    (keeper->cluster & standby->bit) != 0 &&
 			    expects_database(keeper, standby) &&

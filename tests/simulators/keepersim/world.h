@@ -364,7 +364,10 @@ struct node {
 	 */
 	struct missing {
 		uint64_t term; /* of the last primary */
-		int64_t commits_ms, successor_ms, stream_ms[SIM_SERVERS_MAX];
+		struct missing_result {
+			int64_t ms;
+			bool was_reported;
+		} commits, successor, stream[SIM_SERVERS_MAX];
 	} missing;
 
 	struct keeper keeper;
