@@ -15,7 +15,7 @@ RELEASE = delivery.last_release()
 # The findings of gaussha check that name what a site of each release owes after its upgrade.
 OWED = {"0.7.0": {"archive_unlimited"}}
 # These findings describe the guests and their gateway, whatever has installed them.
-INHERENT = {"single_link", "stall", "gateway_relay"}
+INHERENT = ("single_link", "stall", "gateway_relay", "program_slow")
 # What a site of a release before 0.7.0 may have in addition.
 LEFTOVERS = {
     "status_group": "gpasswd -d omm gaussha-status",
@@ -62,18 +62,20 @@ class Release(StorageCase):
 
     def findings(self):
         """Returns what gaussha check finds on all nodes."""
-        result = json.loads(self.primary.attempt("gaussha check --json")[1])
-        return [one for one in result["findings"] if one["severity"] != "ok" and one["id"] not in INHERENT]
+        status, said = self.primary.attempt("gaussha check --strict --json")
+        found = [one for one in json.loads(said)["findings"] if one["severity"] != "ok" and one["id"] not in INHERENT]
+        self.assertTrue(found or status == 0, said)
+        return found
 
     def follow_remedies(self, owed):
         """Types the remedy of each finding as it is printed, on the standby."""
+        self.primary.run("gaussha accept " + " ".join(INHERENT))
         found = self.findings()
         self.assertEqual({one["id"] for one in found}, owed)
         for remedy in dict.fromkeys(one["remedy"] for one in found):
             self.standby.run(f"echo yes | ( {remedy.partition('   # ')[0]} )")
         self.wait_redundant()
         self.host.wait("gaussha check finds nothing", lambda: not self.findings(), 5)
-        self.primary.run("gaussha accept gateway_relay && gaussha check --strict")
 
     def upgrade(self):
         """As doc/upgrade.md says, after the release has set up backups."""
