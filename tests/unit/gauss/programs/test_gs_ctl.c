@@ -290,7 +290,6 @@ a_build_marks_what_the_last_one_has_deleted(void)
 {
 	struct scratch scratch = scratch_with("gs_ctl", TELL_CALL);
 	const uint32_t full_build[18] = { [0] = 3, [2] = 7, [8] = 2 };
-	struct gs_ctl_child child;
 
 	scratch_file(&scratch, "gs_build.pid", "4194303");
 	CHECK(!instance_is_half_built(&instance));
