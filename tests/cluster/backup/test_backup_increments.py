@@ -80,6 +80,8 @@ class Increments(Kept):
 
     def step_an_increment_is_restored_with_exactly_its_rows(self):
         self.assertTrue(self.next_day()[1])
+        first = json.loads(self.shell("gaussha backup list --json"))["backups"][-1]["restores_from"]
+        self.stage.wait(lambda: time.time() > first, 5, "the increment leads to the present")
         rows, then = self.sql(ROWS), self.sql("select clock_timestamp()")
         self.sql("delete from stock")
         self.stage.end_writing()
