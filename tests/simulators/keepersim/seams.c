@@ -426,6 +426,15 @@ SEAM(struct health, decide_monitor,
 	return health;
 }
 
+SEAM(void, decide_results,
+    (struct results * results, const struct result_facts *facts,
+	struct moment now))
+{
+	__real_decide_results(results, facts, now);
+	if (seams_omission == OMIT_OVERDUE)
+		results->primary.ms = 0;
+}
+
 SEAM(bool, decide_is_overdue, (const struct absence *absence, int64_t limit_ms))
 {
 	if (seams_omission == OMIT_RESULT_RETURNS)

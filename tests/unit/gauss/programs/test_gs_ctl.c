@@ -284,7 +284,8 @@ a_number_that_is_no_gs_ctl_builds_nothing(void)
 	drop(&scratch);
 }
 
-/* The next build replaces gs_build.pid, whose time shows the deletion. */
+/* The deletion is recognised by the time of gs_build.pid, which the next build
+ * replaces. */
 static void
 a_build_marks_what_the_last_one_has_deleted(void)
 {
