@@ -60,14 +60,12 @@ instance_storage_is_supported(const struct instance *instance, struct why *why)
 /* A walreceiver's name if application_name is not set. */
 #define APPLICATION_NAME_DEFAULT "walreceiver"
 
-#define BUILD_MARKER "build_completed.start"
-
 /* A full build empties the data directory, except for its two marker files. */
 static bool
 is_being_built(const struct instance *instance)
 {
-	return owner_file_exists(instance, BUILD_MARKER) ||
-	       owner_file_exists(instance, "gs_build.pid");
+	return owner_file_exists(instance, SERVER_BUILD_MARKER) ||
+	       owner_file_exists(instance, SERVER_BUILD_PID_FILE);
 }
 
 static void
@@ -529,11 +527,9 @@ has_build_deleted_files(const struct instance *instance)
 	struct state_file state;
 	struct stat begun;
 	bool has_deleted;
-	char pid[32];
 
-	if (owner_file_read(instance, "gs_build.pid", pid, sizeof(pid)) <= 0 ||
-	    strtol(pid, NULL, 10) <= 0 ||
-	    owner_file_stat(instance, "gs_build.pid", &begun) != 0 ||
+	if (server_build_pid_read(instance) <= 0 ||
+	    owner_file_stat(instance, SERVER_BUILD_PID_FILE, &begun) != 0 ||
 	    !server_state_file_read(instance, &state) || !state.is_full_build ||
 	    !owner_euid_switch(instance, &saved_ids))
 		return false;
@@ -548,7 +544,7 @@ has_build_deleted_files(const struct instance *instance)
 bool
 instance_is_half_built(const struct instance *instance)
 {
-	return owner_file_exists(instance, BUILD_MARKER) ||
+	return owner_file_exists(instance, SERVER_BUILD_MARKER) ||
 	       has_build_deleted_files(instance);
 }
 
@@ -557,12 +553,12 @@ instance_mark_half_built(const struct instance *instance, struct why *why)
 {
 	int error;
 
-	if (owner_file_exists(instance, BUILD_MARKER) ||
+	if (owner_file_exists(instance, SERVER_BUILD_MARKER) ||
 	    !has_build_deleted_files(instance))
 		return true;
-	error = owner_file_write(instance, BUILD_MARKER, "", 0);
+	error = owner_file_write(instance, SERVER_BUILD_MARKER, "", 0);
 	return error == 0 ||
-	       why_fail(why, BUILD_MARKER " in %s cannot be written: %s",
+	       why_fail(why, SERVER_BUILD_MARKER " in %s cannot be written: %s",
 		   instance->datadir, strerror(-error));
 }
 

@@ -79,3 +79,10 @@ moment_lasted_ms(struct moment *since, bool holds, struct moment now)
 		*since = now;
 	return moment_between_ms(*since, now);
 }
+
+bool
+moment_time_is_later(struct timespec a, struct timespec b)
+{
+	return a.tv_sec != b.tv_sec ? a.tv_sec > b.tv_sec
+				    : a.tv_nsec > b.tv_nsec;
+}

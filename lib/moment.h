@@ -11,6 +11,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <time.h>
 
 struct moment {
 	int64_t ms;
@@ -57,5 +58,8 @@ bool moment_is_due(struct moment t, int64_t ms, struct moment now);
  * and must be unset at first.
  */
 int64_t moment_lasted_ms(struct moment *since, bool holds, struct moment now);
+
+/* Compares two times of the wall clock, such as those of files. */
+bool moment_time_is_later(struct timespec a, struct timespec b);
 
 #endif

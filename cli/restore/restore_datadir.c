@@ -13,6 +13,7 @@
 #include "cli/restore/restore_observe.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/no_data.h"
+#include "gauss/files/server_files.h"
 #include "gauss/files/tablespaces.h"
 #include "gauss/instance.h"
 #include "gauss/markers/restore_files.h"
@@ -26,7 +27,6 @@
  * restore writes MARK_TEXT into it, followed by the path of the copy of the
  * former data, if it makes one.
  */
-#define MARK      "build_completed.start"
 #define MARK_TEXT "gaussha-restore\n"
 #define PARTIAL   ".gaussha-copying"
 #define ENTRY_MAX (PATH_MAX + NAME_MAX + 64)
@@ -73,7 +73,8 @@ examine_entry(
 		inner[0] = '\0';
 	if (lstat(ret_entry->path, &st) != 0)
 		ret_entry->kind = ENTRY_MISSING;
-	else if (strcmp(name, MARK) == 0 || strcmp(name, "pg_log") == 0 ||
+	else if (strcmp(name, SERVER_BUILD_MARKER) == 0 ||
+		 strcmp(name, "pg_log") == 0 ||
 		 strcmp(name, "lost+found") == 0 ||
 		 strcmp(ret_entry->path, inner) == 0)
 		ret_entry->kind = ENTRY_STAYS;
@@ -269,15 +270,16 @@ restore_datadir_copy(
 }
 
 /*
- * Returns the path of the kept copy that the file MARK names, or "" if it names
- * none. Returns NULL if no restore has written that file.
+ * Returns the path of the kept copy that the build's marker names, or "" if it
+ * names none. Returns NULL if no restore has written that file.
  */
 static const char *
 read_mark(const struct instance *present)
 {
 	static char text[sizeof(MARK_TEXT) + KEPT_DIRECTORY_MAX];
 
-	return owner_file_read(present, MARK, text, sizeof(text)) > 0 &&
+	return owner_file_read(
+		   present, SERVER_BUILD_MARKER, text, sizeof(text)) > 0 &&
 		       strncmp(text, MARK_TEXT, strlen(MARK_TEXT)) == 0
 		   ? text + strlen(MARK_TEXT)
 		   : NULL;
@@ -296,9 +298,11 @@ write_mark(const struct instance *present, const char *copy, struct why *why)
 	int error;
 
 	snprintf(text, sizeof(text), MARK_TEXT "%s", copy);
-	error = owner_file_write(present, MARK, text, strlen(text));
-	return error == 0 || why_fail(why, "%s in %.300s cannot be written: %s",
-				 MARK, present->datadir, strerror(-error));
+	error =
+	    owner_file_write(present, SERVER_BUILD_MARKER, text, strlen(text));
+	return error == 0 ||
+	       why_fail(why, "%s in %.300s cannot be written: %s",
+		   SERVER_BUILD_MARKER, present->datadir, strerror(-error));
 }
 
 static bool
@@ -419,7 +423,8 @@ restore_datadir_fill(const struct instance *present, struct why *why)
 	if (!restore_datadir_inner(present->datadir, inner) ||
 	    !owner_file_exists(present, inner))
 		return true;
-	snprintf(mark, sizeof(mark), "%s/" MARK, present->datadir);
+	snprintf(
+	    mark, sizeof(mark), "%s/" SERVER_BUILD_MARKER, present->datadir);
 	return each_entry(present, inner, move_entry, inner, why) &&
 	       flush_disk(present, present->datadir, why) &&
 	       delete_path(present, tree_remove, mark, why) &&

@@ -6,6 +6,7 @@
 
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "lib/moment.h"
 #include "lib/why.h"
 
 void
@@ -39,14 +40,9 @@ decide_label_is_of_probackup(const char *text)
 bool
 decide_label_is_left(const struct backup_label_facts *facts)
 {
-	const struct timespec started = facts->started,
-			      written = facts->written;
-
 	return decide_label_is_of_probackup(facts->text) &&
-	       started.tv_sec != 0 &&
-	       (started.tv_sec != written.tv_sec
-		       ? started.tv_sec < written.tv_sec
-		       : started.tv_nsec < written.tv_nsec);
+	       facts->started.tv_sec != 0 &&
+	       moment_time_is_later(facts->written, facts->started);
 }
 
 /* A tablespace_map can stay: without a label the server ignores and renames

@@ -15,6 +15,7 @@
 
 #include "gauss/files/file_system.h"
 #include "gauss/files/outside_parts.h"
+#include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/trusted_path.h"
 #include "gauss/instance.h"
@@ -258,7 +259,7 @@ exists_in(const char *directory, const char *name)
 static bool
 has_data(const char *directory)
 {
-	if (exists_in(directory, "build_completed.start"))
+	if (exists_in(directory, SERVER_BUILD_MARKER))
 		return exists_in(directory, "postgresql.conf");
 	return exists_in(directory, "PG_VERSION") ||
 	       exists_in(directory, "global/pg_control");
@@ -450,8 +451,7 @@ no_data_accept_disk(
 	return error == 0;
 }
 
-#define MODE   0700
-#define MARKER "build_completed.start"
+#define MODE 0700
 /*
  * GaussHA writes this text into build_completed.start, to show that no build
  * has begun in the directory. gs_ctl empties the file when it begins a build.
@@ -514,8 +514,8 @@ write_files(const struct last_run *last, const char *conf, ssize_t nconf,
 {
 	char version[sizeof(last->version) + 1];
 	int n = snprintf(version, sizeof(version), "%s\n", last->version);
-	int error =
-	    small_file_write(last->directory, MARKER, EMPTY, strlen(EMPTY));
+	int error = small_file_write(
+	    last->directory, SERVER_BUILD_MARKER, EMPTY, strlen(EMPTY));
 
 	if (error == 0)
 		error = link_wal(last);
@@ -625,7 +625,8 @@ has_tables(const char *directory)
 bool
 no_data_is_placeholder(const char *directory)
 {
-	return has_file(directory, MARKER) && !has_tables(directory);
+	return has_file(directory, SERVER_BUILD_MARKER) &&
+	       !has_tables(directory);
 }
 
 bool
@@ -637,8 +638,9 @@ no_data_has_guest(const struct instance *instance)
 
 	if (!owner_euid_switch(instance, &saved_ids))
 		return true;
-	has = has_inner_database(directory) ||
-	      (has_file(directory, MARKER) && has_tables(directory));
+	has =
+	    has_inner_database(directory) ||
+	    (has_file(directory, SERVER_BUILD_MARKER) && has_tables(directory));
 	owner_euid_restore(&saved_ids);
 	return has;
 }

@@ -20,6 +20,7 @@
 #include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
 #include "lib/log.h"
+#include "lib/moment.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -96,9 +97,7 @@ has_changed_since(const char *path, const struct timespec *since)
 	struct stat st;
 
 	return stat(path, &st) == 0 &&
-	       (st.st_mtim.tv_sec != since->tv_sec
-		       ? st.st_mtim.tv_sec > since->tv_sec
-		       : st.st_mtim.tv_nsec >= since->tv_nsec);
+	       !moment_time_is_later(*since, st.st_mtim);
 }
 
 bool

@@ -7,6 +7,7 @@
 #include <limits.h>
 #include <stddef.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -85,6 +86,17 @@ server_pid_file_read(const struct instance *instance, struct pid_file *ret_file)
 	return owner_file_read(
 		   instance, "postmaster.pid", text, sizeof(text)) >= 0 &&
 	       server_pid_file_parse(text, ret_file);
+}
+
+long
+server_build_pid_read(const struct instance *instance)
+{
+	char text[32];
+
+	if (owner_file_read(
+		instance, SERVER_BUILD_PID_FILE, text, sizeof(text)) < 0)
+		return -1;
+	return strtol(text, NULL, 10);
 }
 
 #define OPTS_FILE_MAX (4 * PATH_MAX)

@@ -45,6 +45,15 @@ bool server_pid_file_parse(const char *text, struct pid_file *ret_file);
 bool server_pid_file_read(
     const struct instance *instance, struct pid_file *ret_file);
 
+/* gs_ctl build writes its pid to the first file. The second one marks data that
+ * a build has begun to replace. */
+#define SERVER_BUILD_PID_FILE "gs_build.pid"
+#define SERVER_BUILD_MARKER   "build_completed.start"
+
+/* Returns the pid of the last build, 0 if that build has finished, or -1 if the
+ * file is missing. */
+long server_build_pid_read(const struct instance *instance);
+
 /*
  * postmaster.opts shows which installation last ran an instance, and in which
  * role.

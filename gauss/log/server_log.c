@@ -15,6 +15,7 @@
 #include "gauss/log/log_line.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/moment.h"
 #include "lib/why.h"
 
 /*
@@ -217,14 +218,6 @@ server_log_read_prefix(
 	conf_walk(instance, "postgresql.conf", find_prefix, ret_prefix);
 }
 
-static bool
-is_later(const struct timespec *a, const struct timespec *b)
-{
-	if (a->tv_sec != b->tv_sec)
-		return a->tv_sec > b->tv_sec;
-	return a->tv_nsec > b->tv_nsec;
-}
-
 /* Opens log_directory, which may be on another file system. */
 static int
 open_directory(const struct instance *instance, char ret_path[LOG_PATH_MAX])
@@ -257,7 +250,8 @@ open_newest(
 	while ((entry = readdir(directory)) != NULL) {
 		if (fstatat(dirfd(directory), entry->d_name, &st,
 			AT_SYMLINK_NOFOLLOW) != 0 ||
-		    !S_ISREG(st.st_mode) || !is_later(&st.st_mtim, &newest))
+		    !S_ISREG(st.st_mode) ||
+		    !moment_time_is_later(st.st_mtim, newest))
 			continue;
 		newest = st.st_mtim;
 		snprintf(name, NAME_MAX + 1, "%s", entry->d_name);

@@ -8,6 +8,7 @@
 #include <sys/random.h>
 #include <sys/stat.h>
 
+#include "gauss/files/server_files.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/why.h"
@@ -113,8 +114,7 @@ incarnation_has_returned(const struct instance *instance, const char *node)
 {
 	struct stat marker, file;
 
-	return owner_file_stat(instance, "build_completed.start", &marker) ==
-		   0 &&
+	return owner_file_stat(instance, SERVER_BUILD_MARKER, &marker) == 0 &&
 	       owner_file_stat(instance, FILE_NAME, &file) == 0 &&
 	       file.st_ctime > marker.st_mtime &&
 	       incarnation_read(instance, node) != 0;

@@ -141,7 +141,7 @@ is_fresh_copy(const struct instance *instance, const struct start *start)
 	int percent;
 
 	return instance_is_half_built(instance) ||
-	       (time_of(instance, "gs_build.pid") >= start->opts_ms &&
+	       (time_of(instance, SERVER_BUILD_PID_FILE) >= start->opts_ms &&
 		   gs_ctl_build_progress(instance, &percent) == BUILD_DONE);
 }
 

@@ -314,12 +314,8 @@ stderr_log_open(
 #define OUTPUT_DIR "/dev/shm"
 #define LINK_DIR   "/run/gaussha"
 
-/*
- * Buffer sizes for the content of gs_build.pid, and for a command line from
- * /proc.
- */
-#define BUILD_PID_MAX 32
-#define CMDLINE_MAX   8192
+/* Buffer size for a command line from /proc. */
+#define CMDLINE_MAX 8192
 
 /* Number of bytes at the end of gs_ctl's output that are searched for its
  * error. */
@@ -604,20 +600,6 @@ gs_ctl_end(struct gs_ctl_child *child)
 }
 
 /*
- * Reads the pid of the last build from gs_build.pid. Returns 0 if that build
- * has finished, or -1 if the file is missing.
- */
-static long
-read_builder(const struct instance *instance)
-{
-	char text[BUILD_PID_MAX];
-
-	if (owner_file_read(instance, "gs_build.pid", text, sizeof(text)) < 0)
-		return -1;
-	return strtol(text, NULL, 10);
-}
-
-/*
  * Checks that the process is gs_ctl, by the first words of its command line:
  * after a reboot the pid may belong to another process, or to a thread of the
  * server.
@@ -646,7 +628,7 @@ is_gs_ctl(long pid)
 enum build_progress
 gs_ctl_build_progress(const struct instance *instance, int *ret_percent)
 {
-	long builder = read_builder(instance);
+	long builder = server_build_pid_read(instance);
 	struct state_file state;
 
 	*ret_percent = -1;
@@ -716,7 +698,7 @@ gs_ctl_begin_build(const struct instance *instance, const char *mode,
 		return false;
 	/* Remove the pid of the previous build; otherwise it would be read
 	 * until gs_ctl has written its own. */
-	(void)owner_file_remove(instance, "gs_build.pid");
+	(void)owner_file_remove(instance, SERVER_BUILD_PID_FILE);
 	begin_command(&command, instance, "build");
 	add_arg(&command, "-b");
 	add_arg(&command, mode);

@@ -72,7 +72,19 @@ an_unset_timer_is_neither_recent_nor_due(void)
 	CHECK(!moment_is_due(MOMENT_UNSET, 0, early));
 }
 
-CHECK_CASES(a_timer_is_recent_until_it_is_due,
+static void
+seconds_count_before_nanoseconds(void)
+{
+	const struct timespec first = { 1, 9 }, second = { 2, 0 },
+			      third = { 2, 1 };
+
+	CHECK(moment_time_is_later(second, first));
+	CHECK(!moment_time_is_later(first, second));
+	CHECK(moment_time_is_later(third, second));
+	CHECK(!moment_time_is_later(second, second));
+}
+
+CHECK_CASES(seconds_count_before_nanoseconds, a_timer_is_recent_until_it_is_due,
     an_unset_timer_is_neither_recent_nor_due,
     a_condition_is_timed_from_its_last_beginning, time_does_not_run_backwards,
     a_moment_moves_both_ways, the_earlier_of_two_is_found_in_any_order,
