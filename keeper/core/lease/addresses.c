@@ -252,8 +252,9 @@ addresses_any(const struct keeper *keeper)
 }
 
 /*
- * Two addresses with the same hash are harmless: a node then only waits
- * unnecessarily for another's lease.
+ * Two addresses with the same hash never put one address on two nodes. A node
+ * then waits unnecessarily for another's lease, or a standby gives up its
+ * address because the primary seems to have it (decide_address_yield()).
  */
 uint32_t
 addresses_hash(const char *address)

@@ -147,27 +147,46 @@ address_conflict_ask(struct keeper *keeper, const struct request *request,
 	    answer->around.primary);
 }
 
+bool
+decide_address_yield(const struct address_yield_facts *facts)
+{
+	return facts->is_of_database && facts->is_primary_elsewhere &&
+	       facts->primary_has_it;
+}
+
+static struct address_yield_facts
+yield_facts(const struct database *database, const struct held_address *held,
+    uint32_t primary, struct moment now)
+{
+	const struct report *report =
+	    peers_find(&database->peers, primary, now);
+
+	return (struct address_yield_facts){
+		.is_of_database = held->database[0] == '\0' ||
+				  strcmp(held->database, database->name) == 0,
+		.is_primary_elsewhere = primary != database->self &&
+					report != NULL &&
+					report_is_primary(report),
+		.primary_has_it =
+		    lease_has_hash(node_lease_lease(database->keeper), primary,
+			addresses_hash(held->address)),
+	};
+}
+
 void
 address_conflict_tick(struct database *database, struct moment now)
 {
 	struct keeper *keeper = database->keeper;
 	const struct record *record = view_record(&database->view);
-	const struct report *primary;
 
-	if (record == NULL || record->primary.node == database->self ||
-	    !addresses_any(keeper))
-		return;
-	primary = peers_find(&database->peers, record->primary.node, now);
-	if (primary == NULL || !report_is_primary(primary))
-		return;
-	for (unsigned i = 0; i < ADDRESSES_MAX; i++) {
+	for (unsigned i = 0; record != NULL && i < ADDRESSES_MAX; i++) {
 		const struct held_address *held = &keeper->addresses.held[i];
+		struct address_yield_facts facts;
 
-		if (held->address[0] != '\0' &&
-		    (held->database[0] == '\0' ||
-			strcmp(held->database, database->name) == 0) &&
-		    lease_has_hash(node_lease_lease(keeper),
-			record->primary.node, addresses_hash(held->address)))
+		if (held->address[0] == '\0')
+			continue;
+		facts = yield_facts(database, held, record->primary.node, now);
+		if (decide_address_yield(&facts))
 			addresses_yield(keeper, held->address,
 			    peers_name(&database->peers, record->primary.node));
 	}

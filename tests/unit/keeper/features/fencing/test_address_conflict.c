@@ -127,7 +127,25 @@ what_is_about_no_address_makes_no_sense(void)
 	CHECK(!address_conflict_code_get(&packet, &read));
 }
 
-CHECK_CASES(a_question_about_another_address_forgets_no_answer,
+static void
+an_address_is_yielded_only_to_its_own_primary(void)
+{
+	const struct address_yield_facts moved = { .is_of_database = true,
+		.is_primary_elsewhere = true,
+		.primary_has_it = true };
+	struct address_yield_facts foreign = moved, own = moved, single = moved;
+
+	foreign.is_of_database = false;
+	own.is_primary_elsewhere = false;
+	single.primary_has_it = false;
+	CHECK(decide_address_yield(&moved));
+	CHECK(!decide_address_yield(&foreign));
+	CHECK(!decide_address_yield(&own));
+	CHECK(!decide_address_yield(&single));
+}
+
+CHECK_CASES(an_address_is_yielded_only_to_its_own_primary,
+    a_question_about_another_address_forgets_no_answer,
     what_nobody_asked_about_is_not_remembered,
     a_question_and_an_answer_come_through,
     what_is_about_no_address_makes_no_sense)
