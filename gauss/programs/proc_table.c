@@ -46,9 +46,11 @@ proc_stat_parse(const char *text, struct proc_stat *ret_stat)
 bool
 proc_stat_read(pid_t pid, struct proc_stat *ret_stat)
 {
-	char directory[32], text[1024];
+	char directory[48], text[1024];
 
-	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
+	/* For the process's own file the kernel would visit every thread. */
+	snprintf(directory, sizeof(directory), "/proc/%d/task/%d", (int)pid,
+	    (int)pid);
 	return small_file_read(directory, "stat", text, sizeof(text)) >= 0 &&
 	       proc_stat_parse(text, ret_stat);
 }

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "keeper/dispatch/observer_events.h"
 #include "keeper/dispatch/request_handler.h"
 #include "keeper/dispatch/server.h"
 #include "keeper/features/access/access_persistence.h"
@@ -40,6 +41,24 @@ on_signal(void *context)
 	loop_end();
 }
 
+/*
+ * No descriptor reports a crash before the process has exited, and clients wait
+ * until the keeper notices it. So a primary is checked between the ticks too.
+ */
+#define CRASH_POLL_MS      25
+#define NO_PRIMARY_POLL_MS 1000
+
+static void
+poll_primaries(void *timer)
+{
+	int64_t ms = NO_PRIMARY_POLL_MS;
+
+	DATABASES_EACH (database, &keeper)
+		if (observer_check_primary(database))
+			ms = CRASH_POLL_MS;
+	loop_set(timer, ms, poll_primaries, timer);
+}
+
 static int
 fail_start(const struct why *why)
 {
@@ -52,6 +71,7 @@ fail_start(const struct why *why)
 static int
 run_keeper(void)
 {
+	static struct loop_timer crash_poll;
 	struct why why = { "no event loop" };
 
 	if (!loop_open() || !loop_on_signals(on_signal, NULL))
@@ -74,6 +94,7 @@ run_keeper(void)
 	/* Agents can send requests now, so systemd may start the services that
 	 * are ordered after this one. */
 	notify_ready();
+	poll_primaries(&crash_poll);
 	loop_run();
 	notify_stopping();
 	status_server_stop();

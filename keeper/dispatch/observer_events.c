@@ -571,6 +571,15 @@ request_observation(struct database *database, struct moment now)
 	(void)observer_ask(database, &request, OBSERVE_MS, now);
 }
 
+bool
+observer_check_primary(struct database *database)
+{
+	if (database->observer.pid == 0 || !database->observer.was_primary)
+		return false;
+	check_for_death(database);
+	return true;
+}
+
 void
 observer_tick(struct database *database, struct moment now)
 {

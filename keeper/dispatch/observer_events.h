@@ -29,4 +29,8 @@ void observer_stop(struct database *database);
  */
 void observer_tick(struct database *database, struct moment now);
 
+/* Checks whether the primary has crashed, as observer_tick() does, but at
+ * almost no cost. Returns false if the server is not a primary. */
+bool observer_check_primary(struct database *database);
+
 #endif

@@ -266,6 +266,29 @@ a_server_that_was_proven_dead_stays_dead(void)
 	scratch_drop(&scratch);
 }
 
+static void
+only_a_primary_is_checked_between_the_ticks(void)
+{
+	struct scratch scratch = scratch_make();
+	pid_t pid = start_server(&scratch);
+
+	observe(&scratch);
+	CHECK(comes_true(runs, 20000));
+	lone_io.background_task_begin = prove_at_once;
+	database->observer.was_primary = true;
+	CHECK(observer_check_primary(database) && runs());
+	lone_io.proc_stat_read = read_as_traced;
+	database->observer.was_primary = false;
+	CHECK(!observer_check_primary(database) && runs());
+	database->observer.was_primary = true;
+	CHECK(observer_check_primary(database) && is_gone());
+	CHECK(!observer_check_primary(database));
+	observer_stop(database);
+	kill(pid, SIGKILL);
+	waitpid(pid, NULL, 0);
+	scratch_drop(&scratch);
+}
+
 /* Returns the process that stands in for a pidfd, or 0. It has the other end of
  * the pipe as its descriptor 4. */
 static pid_t
@@ -418,6 +441,7 @@ CHECK_CASES_WITH(open_loop, NULL, a_disk_that_hangs_does_not_block_the_keeper,
     one_that_has_shut_down_has_ended_though_its_process_remains,
     a_primary_that_died_holds_back_after_a_stop_too,
     a_server_that_was_proven_dead_stays_dead,
+    only_a_primary_is_checked_between_the_ticks,
     one_that_cannot_be_watched_is_not_taken_for_ended,
     a_kernel_without_pidfd_is_there,
     without_pidfd_an_ended_database_is_harmless,
