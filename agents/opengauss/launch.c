@@ -621,6 +621,22 @@ defer_start(const struct agent_observer *observer)
 	saved_state_close(&file);
 }
 
+/*
+ * Returns true if no dead server remains. The kernel needs some time to release
+ * a server's memory, and a demote action does not wait for that while another
+ * node's promotion waits for the action.
+ */
+static bool
+await_exit(const struct agent_observer *observer, enum launch_until until)
+{
+	const struct instance *instance = &observer->instance;
+
+	if (halt_await_exit(instance, moment_now()))
+		return true;
+	return !(until == LAUNCH_HANDED && keeper_awaits_failover(observer)) &&
+	       halt_await_exit(instance, moment_after(moment_now(), EXIT_MS));
+}
+
 bool
 launch(struct agent_observer *observer, enum launch_until until,
     struct moment deadline, struct why *why)
@@ -629,8 +645,7 @@ launch(struct agent_observer *observer, enum launch_until until,
 	enum launch_attempt attempt;
 	pid_t pid;
 
-	if (!halt_await_exit(
-		&observer->instance, moment_after(moment_now(), EXIT_MS))) {
+	if (!await_exit(observer, until)) {
 		defer_start(observer);
 		return true;
 	}

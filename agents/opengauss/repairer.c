@@ -51,8 +51,8 @@
 #define END_SHARE 30
 
 /*
- * In the first EAGER_S of REPAIR_WAITING, the repairer polls every
- * EAGER_POLL_MS instead of every POLL_MS.
+ * In the first EAGER_S of REPAIR_WAITING or of a deferred start, the repairer
+ * polls every EAGER_POLL_MS instead of every POLL_MS.
  */
 #define EAGER_S       10
 #define EAGER_POLL_MS 100
@@ -280,7 +280,8 @@ repairer_pause_ms(const struct agent_facts *facts)
 {
 	if (facts->memory.repair >= REPAIR_WAITING && !facts->is_registered)
 		return NO_KEEPER_POLL_MS;
-	return facts->memory.repair == REPAIR_WAITING &&
+	return (facts->memory.repair == REPAIR_WAITING ||
+		   facts->memory.start_deferred) &&
 		       facts->now_s < facts->memory.repair_s + EAGER_S
 		   ? EAGER_POLL_MS
 		   : POLL_MS;
