@@ -529,7 +529,7 @@ class Stage:
 
     def copy_server_logs(self, directory):
         """The database's own logs, to directory/NODE."""
-        for name in self.names:
-            logs = f"{self.lab.state}/{name}{database.LOGS}/pg_log"
+        for name, parent in itertools.product(self.names, (database.LOGS, database.DATADIR)):
+            logs = f"{self.lab.state}/{name}{parent}/pg_log"
             if os.path.isdir(logs):
                 shutil.copytree(logs, f"{directory}/{name}", dirs_exist_ok=True)
