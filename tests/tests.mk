@@ -102,10 +102,6 @@ $(BUILD)/large/%.o: %.c
 $(BUILD)/scale: $(patsubst %.c,$(BUILD)/large/%.o,tests/bench/scale.c $(SCALE)) $(call archives,fencing gauss lib)
 	$(LINK)
 
-# make scale-plot: measured anew, and drawn.
-scale-plot: $(BUILD)/scale
-	$(Q)$(BUILD)/scale | tests/bench/plot >doc/scale.svg
-
 # make dashboard-plot: a failover in the lab, as the dashboard for Grafana shows it.
 dashboard-plot: deps-lab
 	$(Q)$(MAKE) --no-print-directory -j2 lab
@@ -213,5 +209,5 @@ check-programs:
 sanitized-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) SAN=1 unit build-san/vip
 
-.PHONY: double lab released unit test scale-plot dashboard-plot fuzzers \
+.PHONY: double lab released unit test dashboard-plot fuzzers \
         last-release check-programs sanitized-programs
