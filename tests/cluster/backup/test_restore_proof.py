@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A trial fails for a backup or an archive that would not restore the cluster's rows, and a
-restore brings back the tablespaces on other disks."""
+restore brings back the tablespaces on other disks.
+
+TRIALS=30 repeats the trial beside a busy database so often."""
+import os
 import pathlib
 import re
 
@@ -13,7 +16,7 @@ from tests.harness.stage import BUSY_MS, now_ms
 from tests.harness.story import run_steps
 
 LONG_S = 600
-TRIALS = 30
+TRIALS = int(os.environ.get("TRIALS", "3"))
 DATADIR = database.DATADIR
 TRIAL, UNPACKED = f"{DATADIR}.gaussha-trial", f"{DATADIR}.gaussha-restore"
 SHARED, SPACES = "/run/lab/storage", "/var/lib/spaces"
