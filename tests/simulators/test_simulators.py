@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Each simulator finds no violation, and finds one for every rule that it leaves out.
-Their seconds are CPU time, so a busy host searches as far as a quiet one."""
+Their seconds are CPU time, so a busy host searches as far as a quiet one.
+
+HISTORIES=10000 runs so many histories of whole keepers."""
+import os
 import re
 
 import pytest
@@ -11,7 +14,8 @@ pytestmark = [pytest.mark.quick, pytest.mark.computes]
 
 OPTIONS = {"sim": "--seed 1 --seconds 2", "votesim": "--seed 1 --seconds 2",
            "electorsim": "--seed 1 --seconds 5", "regionsim": "", "leasesim": ""}
-LATER_SEEDS = ["701 1000", *(f"{first + 1} {first + 1000}" for first in range(1000, 10000, 1000))]
+HISTORIES = int(os.environ.get("HISTORIES", "3000"))
+LATER_SEEDS = ["701 1000", *(f"{first + 1} {first + 1000}" for first in range(1000, HISTORIES, 1000))]
 
 
 def passes(name, options):
