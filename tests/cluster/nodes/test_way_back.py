@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """After gaussha survive, remove and replace, the manual's commands lead to a cluster that
-survives the loss of its primary.  Former nodes and their records do no harm."""
+survives the loss of its primary.  Former nodes and their records do no harm.
+
+tests/unit/simulated/test_changes.c has servers from another cluster, and lost nodes that return
+after new ones have got all their ids."""
 import contextlib
 import re
 import subprocess
@@ -9,15 +12,13 @@ import unittest
 import pytest
 
 from tests.harness import database, new_hosts
-from tests.harness.created import CREATE_S, Created, Saved, admit_client
+from tests.harness.created import CREATE_S, Saved
 from tests.harness.stage import LabError, now_ms
-from tests.lab.cluster import VIP, address
+from tests.lab.cluster import address
 
 pytestmark = [pytest.mark.release, pytest.mark.timeout(1800)]
 
 APPLY = ("--apply", "--yes")
-TOLERATE = ("--tolerate", "10")     # two clusters are created at the same time
-PASSWORD = ("--password-file", new_hosts.SECRET_FILE)
 TAKEN_OUT = "taken out of the cluster"
 WAIT_S = 180
 PAUSE_MS = 200
@@ -30,24 +31,6 @@ class WayBack(unittest.TestCase):
         self.lab, stage.pause_ms = stage.lab, PAUSE_MS
         stage.set_up()
         new_hosts.prepare(self.lab, self.lab.nodes()[members:])
-        primary = stage.need_primary()
-        return primary, *(node for node in stage.names if node != primary)
-
-    def prepare(self, hosts):
-        stack = contextlib.ExitStack()
-        self.addCleanup(stack.close)
-        self.stage = stage = stack.enter_context(Created(nodes=hosts))
-        self.lab, stage.pause_ms = stage.lab, PAUSE_MS
-        new_hosts.start(self.lab, hosts)
-        new_hosts.prepare(self.lab, stage.names)
-
-    def create(self, members):
-        """Returns the primary and its standbys."""
-        stage = self.stage
-        self.expect(*stage.names[:members])
-        stage.gaussha("n1", "create", *stage.names, "--vip", f"{VIP}/24", *TOLERATE, *APPLY)
-        admit_client(stage)
-        stage.wait_whole()
         primary = stage.need_primary()
         return primary, *(node for node in stage.names if node != primary)
 
@@ -134,18 +117,6 @@ class WayBack(unittest.TestCase):
         self.assertRegex(self.says(here, "check", "--local"), f"{sentence}.*pcs cluster destroy")
         self.assertFalse(self.is_primary(removed))
 
-    def test_lost_nodes_return_after_new_ones_have_got_their_ids(self):
-        left, *lost = self.begin(hosts=5, members=3)
-        self.survive(left)
-        with self.undisturbed():
-            self.add("n4")
-            self.add("n5")
-            for node in lost:
-                self.lab.power_on(node)
-            for node in lost:
-                self.assert_named(left, node)
-        self.assert_failover()
-
     def test_a_survivor_that_boots_last_prevails_and_becomes_a_pair(self):
         left, *lost = self.begin(hosts=3, members=3)
         self.survive(left)
@@ -171,41 +142,18 @@ class WayBack(unittest.TestCase):
         self.assert_failover()
         database.sql(self.lab, lost[0], "select * from since_the_loss")
 
-    def test_servers_bring_the_records_of_another_cluster(self):
-        """n3 keeps its data and is not prepared again.  n4 is prepared, and has no data."""
-        def view(node):
-            return self.stage.keeper(node).get("view", {}).get("number", 0)
-        self.prepare(hosts=4)
-        other = self.lab.popen("n3", "gaussha", "create", "n4", "n3", "--vip", "10.99.0.101/24",
-                               *TOLERATE, *PASSWORD, *APPLY)
-        self.create(members=2)
-        database.finish("gaussha create", {"n3": other}, CREATE_S)
-        while (before := view("n3")) < view("n1") + 6:
-            self.on("n4", "systemctl", "restart", "gausshad")
-            self.stage.wait(lambda: view("n3") > before, WAIT_S, "the other cluster has a new view")
-        self.on("n3", "pcs", "cluster", "destroy", "--all")
-        digest = "cd {} && cat global/pg_control pg_hba.conf base/*/* | md5sum".format
-        foreign = self.on("n3", "sh", "-c", digest(database.DATADIR))
-        self.on("n4", "rm", "-rf", database.DATADIR)
-        new_hosts.prepare(self.lab, ["n4"])
-        with self.undisturbed():
-            for node in "n3", "n4":
-                self.add(node)
-                self.on(node, "test", "-s", "/var/lib/gaussha/db.record.former")
-                self.on(node, "grep", "-w", database.CLIENT_USER, f"{database.DATADIR}/pg_hba.conf")
-        self.assertEqual(self.on("n3", "sh", "-c", digest(f"{database.DATADIR}.before-*")), foreign)
-        self.wait_status("n1", "n3: gaussha copy list")
-        self.assertNotIn("commits are lost", self.says("n1", "status"))
-        self.assert_failover()
-
     def clone(self, original, copy):
         files = self.lab.popen(original, "tar", "-cP", database.DATADIR, "/var/lib/gaussha")
         database.finish("tar", {copy: self.lab.popen(copy, "tar", "-xP", stdin=files.stdout)}, WAIT_S)
         files.communicate()
 
+    def digest(self, node, directory):
+        return self.on(node, "sh", "-c", f"cd {directory} && cat global/pg_control pg_hba.conf base/*/* | md5sum")
+
     def test_a_node_is_replaced_by_a_clone_and_another_is_removed(self):
         primary, lost, removed = self.begin(hosts=4, members=3)
         self.clone(removed, "n4")
+        cloned = self.digest("n4", database.DATADIR)
         with self.undisturbed():
             self.lab.power_off(lost)
             self.stage.wait(lambda: f"OFFLINE: [ {lost} ]" in self.on(primary, "crm_mon", "-1"),
@@ -214,6 +162,9 @@ class WayBack(unittest.TestCase):
             self.lab.power_on(lost)
             self.assert_named(primary, lost)
             self.wait_status(primary, "n4: gaussha copy list")
+            self.assertEqual(self.digest("n4", f"{database.DATADIR}.before-*"), cloned)
+            self.assertNotIn("commits are lost", self.says(primary, "status"))
+            self.on("n4", "test", "-s", "/var/lib/gaussha/db.record.former")
             self.assert_one_change_at_a_time(primary, "n4", removed)
             self.on(primary, "gaussha", "remove", removed, *APPLY)
             self.expect(primary, "n4")

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Changes of the nodes, with the plans of the real commands. */
+#include <stdio.h>
+#include <string.h>
+
 #include "tests/simulators/keepersim/changes.h"
 #include "tests/unit/simulated/script.h"
 
@@ -166,7 +169,94 @@ a_dead_primary_gives_a_booting_node_no_time_of_service(void)
 	script_run(&config, boot_after_loss_of_primary);
 }
 
-CHECK_CASES(an_idle_clone_displaces_no_node_that_it_has_never_known,
+static bool
+reports_as_removed(struct node *node, const struct node *old)
+{
+	struct request request = { .kind = REQUEST_STATUS };
+	struct answer answer;
+	char sentence[80];
+
+	snprintf(sentence, sizeof(sentence),
+	    "the server at %s was removed or replaced", old->host);
+	return faults_command(node, &request, &answer) &&
+	       strstr(node_reply(), sentence) != NULL;
+}
+
+/* The two lost nodes are a majority of their old list. */
+static void
+boot_lost_nodes_after_two_additions(void)
+{
+	struct node *left = cast.primary;
+	unsigned lost = world.members & ~left->bit;
+
+	script_cut_power(lost);
+	node_power_off(left, 3000);
+	world_pass(15000);
+	CHECK(commands_survive(left));
+	CHECK(AWAIT(judge_is_whole()));
+	world.healthy = left;
+	EACH_IN (old, lost) {
+		struct node *server = world_add_server();
+
+		CHECK(commands_add(left, server, false));
+		CHECK_EQ(server->id, old->id);
+		CHECK(AWAIT(judge_is_whole()));
+	}
+	EACH_IN (old, lost)
+		node_boot_in(old, 0);
+	EACH_IN (old, lost) {
+		CHECK(AWAIT(old->is_on && old->links.watch.left_out_by != 0));
+		CHECK(AWAIT(reports_as_removed(left, old)));
+		CHECK(!server_is_primary(old));
+	}
+	changes_lose(left);
+	node_boot_in(left, 0);
+}
+
+static void
+lost_nodes_do_no_harm_after_new_ones_have_got_their_ids(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, boot_lost_nodes_after_two_additions);
+}
+
+static const struct node *foreigner;
+
+/* The first server has the other cluster's data too. */
+static void
+add_two_foreign_servers(void)
+{
+	world.healthy = cast.primary;
+	for (unsigned i = 0; i < 2; i++) {
+		struct node *server = world_add_server();
+		bool has_data = i == 0;
+
+		changes_copy_disks(server, foreigner, has_data);
+		CHECK(commands_add(cast.primary, server, false));
+		CHECK(AWAIT(judge_is_whole()));
+		CHECK_EQ(server->server.nkept, has_data);
+	}
+	CHECK(STAYS(judge_finding(cast.primary, FINDING_COMMITS_LOST) == NULL,
+	    REPORTED_MS));
+	changes_lose(cast.primary);
+	node_boot_in(cast.primary, 0);
+}
+
+static void
+servers_that_bring_the_records_of_another_cluster_are_added(void)
+{
+	struct sim_config config = world_pair_config();
+
+	for (uint32_t id = 1; id <= 2; id++) {
+		foreigner = changes_make_foreigner(id, id);
+		script_run(&config, add_two_foreign_servers);
+	}
+}
+
+CHECK_CASES(lost_nodes_do_no_harm_after_new_ones_have_got_their_ids,
+    servers_that_bring_the_records_of_another_cluster_are_added,
+    an_idle_clone_displaces_no_node_that_it_has_never_known,
     a_dead_primary_gives_a_booting_node_no_time_of_service,
     a_new_node_becomes_an_elector_when_its_disk_has_recovered,
     a_shut_out_server_joins_a_node_that_has_missed_its_addition,
