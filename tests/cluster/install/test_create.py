@@ -94,7 +94,7 @@ class Create(unittest.TestCase):
             finally:
                 other.kill()
 
-    def assert_sound(self):
+    def assert_sound(self, term=1):
         """gaussha check has no fault, immediately after gaussha create."""
         for node in self.lab.nodes():
             said = self.checked(node)
@@ -102,7 +102,7 @@ class Create(unittest.TestCase):
             self.assertNotIn("the next failure may stop the service", said)
             self.assertNotIn("standby_shared_buffers_fraction", said)
         self.assertIn(VIP, self.on("n1", "ip address"))
-        self.assertIn("db: primary n1, term 1", self.on("n1", "gaussha status"))
+        self.assertIn(f"db: primary n1, term {term}", self.on("n1", "gaussha status"))
 
     def wait_address(self, making):
         """Fails at once if gaussha create does."""
@@ -299,21 +299,6 @@ class Create(unittest.TestCase):
         self.assertNotIn("n2", said)
         self.assertEqual(self.on("n1", "ls /var/lib/opengauss"), "")
 
-    @pytest.mark.release
-    def test_a_database_that_is_gone_before_the_first_copy_is_made_again(self):
-        self.bare(3)
-        plan = self.create("n1", "n2", "n3", "--vip", f"{VIP}/24").stdout
-        typed = plan[:plan.index("pcs resource meta db-clone clone-max=")]
-        self.on("n1", f"exec <{SECRET_FILE}; set -e\n{typed}")
-        self.lab.wait_until(lambda: VIP in self.on("n1", "ip address"), CREATE_S, "it serves", 0.5)
-        self.on("n1", f"pcs resource disable db --wait && rm -r {database.DATADIR} && "
-                "pcs resource enable db")
-        self.stage.wait(lambda: self.lab.exec_("n1", "test", "-e", f"{database.DATADIR}/PG_VERSION").returncode == 0,
-                        CREATE_S, "the agent has prepared the directory for a build")
-        self.make("n1", "n2", "n3")
-        self.assertEqual(self.sql("n3", "select pg_is_in_recovery()"), "t")
-        self.assertIn(VIP, self.on("n1", "ip address"))
-
     def wait_closed(self, node):
         self.lab.wait_until(lambda: not firewalld.reaches(self.lab, "client", node, PCSD_PORT),
                             CLOSED_S, f"the client does not reach pcsd of {node}", 0.5)
@@ -364,9 +349,26 @@ class Create(unittest.TestCase):
             print(status(), flush=True)
 
     @pytest.mark.release
-    def test_a_pair_boots_with_its_quorum_device_and_grows_by_the_remedies(self):
+    def test_a_pair_is_made_again_boots_with_its_quorum_device_and_grows_by_the_remedies(self):
         self.bare(3)
+        self.make_again_a_database_that_is_gone_before_the_first_copy()
+        self.boot_and_grow()
+
+    def make_again_a_database_that_is_gone_before_the_first_copy(self):
+        plan = self.create("n1", "n2", "--vip", VIP).stdout
+        typed = plan[:plan.index("pcs resource meta db-clone clone-max=")]
+        self.on("n1", f"exec <{SECRET_FILE}; set -e\n{typed}")
+        self.lab.wait_until(lambda: VIP in self.on("n1", "ip address"), CREATE_S, "it serves", 0.5)
+        self.on("n1", f"pcs resource disable db --wait && rm -r {database.DATADIR} && "
+                "pcs resource enable db")
+        self.stage.wait(lambda: self.lab.exec_("n1", "test", "-e", f"{database.DATADIR}/PG_VERSION").returncode == 0,
+                        CREATE_S, "the agent has prepared the directory for a build")
         self.make("n1", "n2", vip=VIP)
+        self.assertEqual(self.sql("n2", "select pg_is_in_recovery()"), "t")
+        self.assertIn(VIP, self.on("n1", "ip address"))
+
+    def boot_and_grow(self):
+        term = self.stage.keeper("n1")["record"]["term"]
         self.assertRegex(self.on("n1", f"cat {database.DATADIR}/pg_hba.conf"),
                          rf"host\s+all\s+all\s+{VIP}/24\s+sha256")
         self.on("n2", "pcs cluster stop --force")
@@ -390,7 +392,7 @@ class Create(unittest.TestCase):
         self.wait_status("n2 .* Quorum .*\nn3 .* Quorum ")
         self.assertEqual(self.stage.postmaster("n1"), server)
         self.assertNotRegex(self.checked("n1"), "sync_least|sync_standbys|quorum enable")
-        self.assert_sound()
+        self.assert_sound(term)
 
     def own(self, *command):
         """One of openGauss's programs, about the instance of n1."""
