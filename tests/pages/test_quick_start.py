@@ -5,6 +5,7 @@ seen.
 
 The nodes are as a new host is: no corosync.conf, no CIB, no key, nothing runs.
 """
+import contextlib
 import unittest
 
 import pytest
@@ -30,23 +31,32 @@ class QuickStarts(unittest.TestCase):
         reader.bare(count, used)
         return reader
 
-    def test_a_pair_is_set_up_by_hand_outlives_a_kill_and_gets_another_gateway(self):
-        reader = self.new_reader(2)
-        reader.install_by_hand()
-        reader.follow_page("install.md", "3. Check it", "4. Use it")
-        reader.follow_page("maintenance.md", "Switch off the gateway")
+    @contextlib.contextmanager
+    def running_on(self, reader, node):
+        """The node's server is neither stopped nor restarted meanwhile."""
+        started = f"head -n 1 {database.DATADIR}/postmaster.pid"
+        pid = reader.type_(node, "root", started).stdout
+        yield
+        self.assertEqual(reader.type_(node, "root", started).stdout, pid)
+        self.assertEqual(reader.type_(node, "root", f"kill -0 {int(pid)}").returncode, 0)
 
-    def test_a_running_database_is_adopted_and_outlives_the_removal_of_gaussha(self):
+    def test_a_pair_is_adopted_gets_its_resources_by_hand_and_outlives_the_removal_of_gaussha(self):
         reader = self.new_reader(2)
         reader.follow_page(BY_HAND, "1. Create the database")
-        started = f"head -n 1 {database.DATADIR}/postmaster.pid"
-        pid = reader.type_("n1", "root", started).stdout
-        reader.follow_page("install.md", PREPARE)
-        reader.follow_page(BY_HAND, "2. Create the cluster")
-        reader.follow_page("install-existing.md")
-        reader.follow_page("uninstall.md", "3. Delete the cluster", "4. Remove the package")
-        self.assertEqual(reader.type_("n1", "root", started).stdout, pid)
-        self.assertEqual(reader.type_("n1", "root", f"kill -0 {int(pid)}").returncode, 0)
+        with self.running_on(reader, "n1"):
+            reader.follow_page("install.md", PREPARE)
+            reader.follow_page(BY_HAND, "2. Create the cluster")
+            reader.follow_page("install-existing.md")
+        # The page ends with an undo, which leaves these two.
+        done = reader.type_("n1", "root", "pcs resource delete vip && pcs stonith delete fence")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        reader.follow_page(BY_HAND, "3. Create the resources", "4. Try a failover")
+        reader.see_whole(2)
+        reader.follow_page("install.md", "3. Check it", "4. Use it")
+        reader.follow_page("maintenance.md", "Switch off the gateway")
+        with self.running_on(reader, reader.primary()):
+            reader.follow_page("uninstall.md", "2. Release the database", "3. Delete the cluster",
+                               "4. Remove the package")
 
     def test_three_nodes_are_set_up_by_hand_and_go_through_the_daily_work(self):
         reader = self.new_reader(4, used=3)
