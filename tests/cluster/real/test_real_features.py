@@ -136,12 +136,29 @@ class FromArchive(Created):
 
 
 class Defaults(Faults, Backing):
+    """The three kinds of table that need no setting share a cluster.  The writer uses ustore.  Each
+    of its rows is copied to an ordinary table, and adds three to a column store, which keeps a
+    single value in no file."""
     STAGE = FromArchive
+    TABLES = (TABLE, "ordinary", "copies")
+    DEFINITION = (
+        f"create table {TABLE} ({COLUMNS}) with (storage_type = ustore)", f"create index on {TABLE} (seq)",
+        f"create table ordinary ({COLUMNS})", "create table copies (seq bigint) with (orientation = column)",
+        "create function copy_row() returns trigger language plpgsql as $$begin "
+        "insert into public.ordinary values (new.run, new.session, new.seq); insert into public.copies "
+        "select new.seq + n from generate_series(-1, 1) as n; return new; end$$",
+        f"create trigger copy_row after insert on {TABLE} for each row execute procedure copy_row()")
 
     @classmethod
     def setUpClass(cls):
         cls.enterClassContext(mock.patch.object(database, "SOCKETS", "/tmp"))
         super().setUpClass()
+
+    def assert_nothing_lost(self, fault):
+        super().assert_nothing_lost(fault)
+        for one, other in ((TABLE, "ordinary"), ("ordinary", TABLE)):
+            self.assertEqual(self.sql(f"select * from {one} except all select * from {other}"), "")
+        self.assertEqual(self.sql(f"select (select 3 * sum(seq) from {TABLE}) - sum(seq) from copies"), "0")
 
 
 class ExtremeRto(Faults, Backing):
@@ -153,21 +170,6 @@ class ExtremeRto(Faults, Backing):
     def setUpClass(cls):
         database.need_extreme_rto()
         super().setUpClass()
-
-
-class UstoreAndColumns(Faults, Backing):
-    """Each row of the writer adds three to a column store, which keeps a single value in no file."""
-    TABLES = (TABLE, "copies")
-    DEFINITION = (
-        f"create table {TABLE} ({COLUMNS}) with (storage_type = ustore)", f"create index on {TABLE} (seq)",
-        "create table copies (seq bigint) with (orientation = column)",
-        "create function copy_row() returns trigger language plpgsql as $$begin insert into public.copies "
-        "select new.seq + n from generate_series(-1, 1) as n; return new; end$$",
-        f"create trigger copy_row after insert on {TABLE} for each row execute procedure copy_row()")
-
-    def assert_nothing_lost(self, fault):
-        super().assert_nothing_lost(fault)
-        self.assertEqual(self.sql(f"select (select 3 * sum(seq) from {TABLE}) - sum(seq) from copies"), "0")
 
 
 class Dolphin(Faults, Backing):
