@@ -134,17 +134,13 @@ class Nodes(InterruptedCase, unittest.TestCase):
             self.on("n1", f"pcs host auth n4 addr={address('n4')} -u hacluster <{SECRET_FILE}")
             self.assertIn("n4 has 2 MB free", self.gaussha("add", "n4", status=1))
 
-    def test_the_backups_storage_is_tried_on_a_new_node(self):
+    def add_without_the_backups_storage(self, node):
         self.on("n1", f"mkdir {STORAGE}")
         self.gaussha("backup", "setup", STORAGE, "--keep", "1", "--yes")
-        self.prepare("n3")
-        with self.mounted("n3", "-t tmpfs unshared", STORAGE):
-            self.assertIn(f"the trial of the backups' storage {STORAGE} on n3 has failed",
-                          self.gaussha("add", "n3", *PASSWORD, *APPLY))
-        self.expect("n1", "n2", "n3")
+        with self.mounted(node, "-t tmpfs unshared", STORAGE):
+            self.assertIn(f"the trial of the backups' storage {STORAGE} on {node} has failed",
+                          self.gaussha("add", node, *PASSWORD, "--apply", answer="yes\n"))
         self.gaussha("backup", "off", "--yes")
-        self.gaussha("remove", "n3", *APPLY)
-        self.assert_cluster("n1", "n2")
 
     def assert_have_earlier_changes(self, *nodes):
         """openGauss does not copy archive_command to its standbys."""
@@ -170,7 +166,7 @@ class Nodes(InterruptedCase, unittest.TestCase):
             self.assert_have_earlier_changes(standby, "n3")
             self.assert_refused("is the primary", "remove", primary, node="n3")
             self.assert_refused("is this node", "remove", "n3", node="n3")
-            self.gaussha("add", "n4", *PASSWORD, "--apply", answer="yes\n")
+            self.add_without_the_backups_storage("n4")
             self.assert_cluster("n1", "n2", "n3", "n4")
             self.switch_off("n4")
             self.wait(lambda: "OFFLINE: [ n4 ]" in self.on("n1", "crm_mon -1"), "n4 is fenced")
