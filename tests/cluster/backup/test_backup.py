@@ -215,18 +215,14 @@ class Backups(Backing):
         self.shell(self.primary, TIMER)
         self.assertIn("since the restore", self.await_findings("backup_needed"))
 
-    def step_a_restore_is_followed_by_a_backup(self):
-        self.stage.wait_whole(BACKUP_S)
-        self.restore()
-        self.assertEqual(self.tick(), [self.chosen])
-        self.await_findings()
-        self.assertEqual(self.tick(), [])
-
     def step_a_repeated_setup_makes_the_backup_after_a_restore(self):
+        """In test_backup_nights.py the timer makes it."""
+        self.stage.wait_whole(BACKUP_S)
         self.restore()
         self.assertIn(f"is made on {self.primary}",
                       self.shell(self.primary, f"gaussha backup setup {STORAGE} --yes"))
         self.await_findings()
+        self.assertEqual(self.tick(), [])
 
     def step_backups_and_archive_continue_after_a_failover(self):
         self.lab.power_off(old := self.primary)
@@ -236,8 +232,7 @@ class Backups(Backing):
         self.make_due()
         self.stage.wait(lambda: len(self.tick()) == 1, BACKUP_S, "a node has made the backup")
         self.await_archived(self.switch_wal())
-        self.assertEqual([span["limit"] for span in self.listed()["restorable"]],
-                         ["restore", "restore", "archive"])
+        self.assertEqual([span["limit"] for span in self.listed()["restorable"]], ["restore", "archive"])
 
     def step_without_hot_standby_the_primary_makes_the_backup(self):
         for node in self.left():

@@ -117,6 +117,7 @@ a_backup_of_an_abandoned_history_is_never_chosen(void)
 	CHECK_STR(spans(), "111-399:r 400-1000:p ");
 	restored(facts.last_restore_s = 450, 420);
 	CHECK_STR(choose(500), "B");
+	CHECK_STR(spans(), "111-399:r 400-449:r 450-1000:p ");
 	/* The archive has the first restore's WAL after 250. */
 	files[2].target = 350;
 	CHECK_STR(choose(500), "");
