@@ -83,47 +83,40 @@ class OneUpgraded(Case):
 
 
 class Faults(Case):
+    def kill(self):
+        self.judge(self.stage.kill_primary())
+        self.stage.wait_whole()
+
+    def switch_over(self):
+        self.judge(self.stage.switchover())
+        self.stage.wait_whole()
+
+    def cut_power(self):
+        fault = self.stage.power_off()
+        self.judge(fault)
+        self.stage.power_on(fault.old)
+
+    def change_next(self, version):
+        """The primary's node is the first to change, and so often both ways."""
+        left = [node for node in self.stage.names if self.stage.versions[node] != version]
+        primary = self.stage.need_primary()
+        self.change(primary if primary in left else left[0], version)
+
+    def go_to(self, version, *mixtures):
+        """Each mixture is a list of faults."""
+        for faults in mixtures:
+            self.change_next(version)
+            for fault in faults:
+                fault()
+            self.stage.wait_one_view()
+        self.change_next(version)
+
     @pytest.mark.release
     def test_in_every_mixture_every_fault_is_survived(self):
-        stage = self.stage
-        for version in (CURRENT, stage.begun_with):
-            for _ in range(stage.count - 1):
-                # The primary's node is the first to change, and so often both ways.
-                left = [node for node in stage.names if stage.versions[node] != version]
-                primary = stage.need_primary()
-                self.change(primary if primary in left else left[0], version)
-                self.judge(stage.kill_primary())
-                stage.wait_whole()
-                self.judge(stage.switchover())
-                stage.wait_whole()
-                fault = stage.power_off()
-                self.judge(fault)
-                stage.power_on(fault.old)
-                stage.wait_one_view()
-            self.change(next(node for node in stage.names
-                             if stage.versions[node] != version), version)
-
-
-class WithoutCommands(Mixed):
-    """The last release that runs no commands for other nodes."""
-
-    def __init__(self, nodes):
-        super().__init__(nodes=nodes, version="0.5.0")
-
-
-@pytest.mark.release
-class Check(Case):
-    STAGE = WithoutCommands
-    CHANGING = ("n1", "n2")
-
-    def test_a_node_of_the_former_release_is_named_and_not_disturbed(self):
-        for node in self.CHANGING:
-            self.stage.install(node, CURRENT)
-        self.stage.wait_whole()
-        said = self.lab.exec_("n1", "gaussha", "check", timeout=300).stdout
-        self.assertIn("checked: n1, n2\n", said)
-        self.assertIn("n3 was not checked: it runs GaussHA 0.5.0", said)
-        self.assertNotIn("unreadable message", "".join(self.lab.logs(["n3"])))
+        """The way back has the same two mixtures, but the old release reads the files of the new."""
+        every = [self.kill, self.switch_over, self.cut_power]
+        self.go_to(CURRENT, every, every)
+        self.go_to(self.stage.begun_with, [self.kill], [self.cut_power])
 
 
 class WithCommands(Mixed):

@@ -164,10 +164,18 @@ class Pair(Three):
 class ThreeBesideAnOldRelease(Faults):
     STAGE = TolerantMixed
 
-    def test_the_longer_lease_of_an_old_primary_is_honoured(self):
+    def assert_check_spares_the_primary(self):
+        """0.5.0 is the last release that runs no commands for other nodes."""
+        said = self.lab.exec_(self.standbys[0], "gaussha", "check", timeout=300).stdout
+        self.assertIn(f"checked: {', '.join(self.standbys)}\n", said)
+        self.assertIn(f"{self.primary} was not checked: it runs GaussHA 0.5.0", said)
+        self.assertNotIn("unreadable message", "".join(self.lab.logs([self.primary])))
+
+    def test_an_old_primary_is_not_checked_and_its_longer_lease_is_honoured(self):
         for node in self.standbys:
             self.stage.install(node, CURRENT)
             self.stage.wait_one_view()
+        self.assert_check_spares_the_primary()
         # Until then the restarted keepers would wait for any node.
         self.assert_lives_for(8)
         self.begun = now_ms()
