@@ -60,7 +60,7 @@ class UnderLoad(Pooled):
     @pytest.fixture(autouse=True)
     def choose_switchovers(self, pytestconfig):
         """The limit on the longest wait needs more samples."""
-        self.switchovers = 20 if pytestconfig.getoption("speed") else 6
+        self.switchovers = 20 if pytestconfig.getoption("speed") else 3
 
     @pytest.mark.speed
     def test_switchovers_cause_no_error(self):
