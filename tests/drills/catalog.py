@@ -2,8 +2,9 @@
 """The drills: everyday disturbances, each with the longest wait that clients may have.
 
 A drill's deed gets the stage and a node, disturbs the cluster, undoes that, and
-returns for how many seconds the disturbance lasted.  A killed postmaster and a restarted
-keeper have stricter limits in test_faults.py and test_upgrade.py of tests/cluster.
+returns for how many seconds the disturbance lasted.  A killed postmaster, a stopped
+primary and a restarted keeper have stricter limits in test_faults.py and test_upgrade.py of
+tests/cluster.
 """
 import contextlib
 import dataclasses
@@ -167,10 +168,10 @@ def data_deleted(stage, node):
 
 def commands():
     for on, effect in (("primary", "failover"), ("standby", "none")):
-        yield Drill("gs_ctl stop", on, gs_ctl("stop"), effect)
         yield Drill("gs_ctl restart", on, gs_ctl("restart"), effect)
         yield Drill("pcs cluster stop", on, typed("pcs cluster stop", "pcs cluster start"), effect)
         yield Drill("pcs node standby", on, typed("pcs node standby", "pcs node unstandby"), effect)
+    yield Drill("gs_ctl stop", "standby", gs_ctl("stop"), "none")
     yield Drill("gs_ctl switchover", "standby", gs_ctl("switchover"), "failover")
     yield Drill("gs_ctl failover", "standby", gs_ctl("failover"), "none")
     yield Drill("pcs resource restart", "primary", typed("pcs resource restart db-clone"), "outage")

@@ -165,38 +165,3 @@ class Pair(Healing):
         fault = self.stage.settled("pair", begun, old, lambda node: node == new)
         self.assert_healed(fault)
         self.assert_nobody_was_fenced()
-
-
-class Orders(Healing):
-    """Nodes that are lost and come back, one after the other.  tests/unit/simulated/test_healing.c
-    has all orders."""
-
-    def setUp(self):
-        self.lost = set()
-        # A node that boots before its fencing is switched off again, also after it has joined.
-        self.enterContext(Button(self.lab, lambda node: node in self.lost))
-        super().setUp()
-
-    def switch_on(self, *nodes):
-        """One after the other, each when the one before is in the cluster."""
-        for node in nodes:
-            self.lost.discard(node)
-            self.lab.revive(node)
-            self.stage.wait(lambda name=node: name in self.lab.online(name), 90, f"{node} is online")
-
-    def lose(self, *nodes):
-        """Returns the time."""
-        begun = now_ms()
-        for node in nodes:
-            self.lost.add(node)
-            self.lab.power_off(node)
-        return begun
-
-    def healed(self, name, begun):
-        self.assert_healed(self.stage.settled(name, begun, self.primary), HEAL_S)
-        print(f"{name}: {(now_ms() - begun) / 1000:.0f} s", flush=True)
-
-    def test_after_a_blackout_the_primary_returns_first(self):
-        begun = self.lose(*self.stage.names)
-        self.switch_on(self.primary, *self.standbys(self.primary))
-        self.healed("blackout, the primary first", begun)

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Clients that know all nodes instead of an address: the faults of the demo."""
+"""Clients that know all nodes instead of an address, when a node falls silent.  test_drivers.py has
+their crash and their switchover."""
 import pytest
 
 from tests.harness.deployments import taught
@@ -31,14 +32,8 @@ class EveryNodeByName(Bed):
         self.assertGreater(judged["acknowledged"], 0)
         print(f"{fault.name}: {judged['silence_s']:.2f} s without an answer", flush=True)
 
-    def test_they_follow_when_the_primarys_process_dies(self):
-        self.assert_followed(self.stage.kill_primary())
-
     def test_they_follow_when_the_primarys_node_loses_power(self):
         self.assert_followed(self.stage.power_off())
 
     def test_they_follow_when_the_primarys_node_is_isolated(self):
         self.assert_followed(self.stage.isolate())
-
-    def test_they_follow_a_switchover(self):
-        self.assert_followed(self.stage.switchover())

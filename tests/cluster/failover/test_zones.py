@@ -64,19 +64,6 @@ class ThreeZones(Bed):
             database.sql(self.lab, "n1", "show synchronous_standby_names"))
         self.assertRegex(names, r"^ANY 1 \(n2\),ANY 1 \(n[34](,n[34])?\)$")
 
-    def test_the_standby_of_the_same_zone_takes_over_then_one_of_the_same_city(self):
-        begun = now_ms()
-        self.lab.power_off("n1")
-        fault = self.stage.settled("same zone", begun, "n1", lambda new: new != "n1")
-        self.assertEqual(fault.new, "n2")
-        self.assert_nothing_lost(fault)
-        self.wait_groups("n2", ("az2",))
-        begun = now_ms()
-        self.lab.power_off("n2")
-        fault = self.stage.settled("same city", begun, "n2", lambda new: new != "n2")
-        self.assertIn(fault.new, ("n3", "n4"))
-        self.assert_nothing_lost(fault)
-
     def test_a_zone_that_is_cut_off_as_a_whole_acknowledges_nothing_and_is_followed(self):
         begun = now_ms()
         try:

@@ -217,11 +217,6 @@ class Fencing(Leased):
             "keeper hangs", lambda: self.keepers.signal(self.primary, "STOP"))
 
     @pytest.mark.speed
-    @pytest.mark.release
-    def test_a_primary_whose_machine_hangs_is_reset_by_its_watchdog_and_fenced_by_proof(self):
-        self.assert_reset_and_replaced("machine hangs", lambda: self.lab.freeze(self.primary))
-
-    @pytest.mark.speed
     def test_a_primary_that_was_paused_until_another_serves_does_no_harm_when_it_goes_on(self):
         begun = now_ms()
         self.lab.freeze(self.primary, silent=True)

@@ -9,7 +9,6 @@ from tests.harness import database
 from tests.harness.healing import Healing
 from tests.harness.slow_disks import SLOW_FLUSHES, SlowDisks
 from tests.harness.stage import LabError
-from tests.lab.cluster import address
 
 pytestmark = pytest.mark.release
 
@@ -75,24 +74,6 @@ class Results(Healing):
             holder.communicate(timeout=60)
 
     # Causes for which GaussHA has no rule.
-
-    @contextlib.contextmanager
-    def without_route(self):
-        """The keeper's probes are root's, and still pass."""
-        uid = self.root(self.standby, "id", "-u", OWNER)
-        rule = ("to", address(self.primary), "uidrange", f"{uid}-{uid}", "prohibit")
-        self.root(self.standby, "ip", "rule", "add", *rule)
-        try:
-            self.stage.wait(lambda: self.standby not in database.streaming(self.lab, self.primary),
-                            60, "the stream has ended")
-            yield
-        finally:
-            self.root(self.standby, "ip", "rule", "del", *rule)
-
-    def test_a_routing_rule_for_the_databases_user(self):
-        with self.without_route():
-            self.expect_fault("standby_no_stream", self.standby, "its log has: ")
-        self.await_none()
 
     def test_a_filter_that_admits_the_connection_but_not_its_data(self):
         table = "table inet unknown"
