@@ -3,6 +3,7 @@
 """Holds the double to what a real openGauss 6.0.2 printed: each command of
 captures/ is run again, in the same situation, and compared."""
 import os
+import pathlib
 import signal
 import subprocess
 import time
@@ -253,16 +254,18 @@ def stopped_cleanly(s):
 
 def interrupted(s):
     """A full build is killed in the middle, here by a slow source."""
+    datadir = pathlib.Path(s.translated("/data/dn1"))
     s.ctl("stop -D /data/dn1 -m immediate")
     with subprocess.Popen(
             s.bed.argv_as_owner(s.translated("gs_ctl build -D /data/dn1 -b full -M standby").split()),
             cwd=s.bed.data, env=s.bed.environment(GAUSSDB_BUILD_WAIT_S="600"),
             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True) as build:
         try:
-            wait_for("the build receives files",
-                     lambda: os.path.exists(s.translated("/data/dn1/.double_new")))
+            wait_for("the build has received the files", lambda: any(
+                "pg_control" in names for _, _, names in os.walk(datadir / ".double_new")))
         finally:
             os.killpg(build.pid, signal.SIGKILL)
+    assert not list(datadir.glob("*/global/pg_control")), "it looks like a database inside of another"
     s.replay("build-12-start-M-standby-after-interrupted-full")
     s.replay("build-13-start-M-primary-after-interrupted-full")
     s.replay("build-14-querybuild-after-interrupted-full-later")

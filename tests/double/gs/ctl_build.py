@@ -29,6 +29,7 @@ LEFT_BEHIND = {"postgresql.conf", "postmaster.opts", "postmaster.pid", "gaussdb.
                "build_completed.done", "build_completed.start", "postgresql.auto.conf",
                "postgresql.conf.lock", "gs_gazelle.conf", "current_logfiles",
                "full_backup_label", "backup_manifest", "log"}
+RECEIVING = ".double_new"
 BUILDING, DONE = 7, 100
 FULL, INCREMENTAL = 2, 3
 
@@ -161,9 +162,12 @@ PATIENT = "-c wal_sender_timeout=60s"
 
 
 def receive(options, peer, mode, words):
-    """pg_basebackup into a directory of its own inside; its path, or None."""
-    target = options.path(".double_new")
-    shutil.rmtree(target, ignore_errors=True)
+    """Runs pg_basebackup into a new directory, and returns its path or None.
+
+    That directory lies two levels deep.  One level would look like a database that an
+    administrator has put into the data directory, which a real build never leaves."""
+    target = options.path(f"{RECEIVING}/data")
+    shutil.rmtree(options.path(RECEIVING), ignore_errors=True)
     child = subprocess.Popen(  # pylint: disable=consider-using-with
         [os.path.join(face.POSTGRES_BIN, "pg_basebackup"), "-D", target, "-X", "stream",
          "-c", "fast", "-P", "--no-manifest", "--no-sync", "-d",
@@ -221,7 +225,7 @@ def move_in(options, source):
     if os.path.exists(term):
         os.makedirs(options.path(".double"), mode=0o700, exist_ok=True)
         os.rename(term, options.path(".double/term"))
-    shutil.rmtree(source, ignore_errors=True)
+    shutil.rmtree(options.path(RECEIVING), ignore_errors=True)
     remove(options, "term_file")
     if not os.path.lexists(options.path("pg_xlog")):
         os.symlink("pg_wal", options.path("pg_xlog"))
