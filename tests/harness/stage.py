@@ -24,7 +24,7 @@ import time
 from tests import CHECKOUT
 from tests.harness import crm, database, keepers, pairs, readme, saved
 from tests.harness.journal import Follower
-from tests.lab.cluster import Lab, LabError, VIP
+from tests.lab.cluster import Lab, LabError, VIP, address
 from tests.polling import poll
 
 
@@ -462,6 +462,16 @@ class Stage:
         except LabError:
             return True
         return not status.quorate or bool(status.unclean) or not set(nodes).isdisjoint(status.online)
+
+    @contextlib.contextmanager
+    def failing_fast(self, here, *lost):
+        """Requests of pcs on this node to the lost ones fail at once, and not at their timeout."""
+        rules = [("to", address(node), "ipproto", "tcp", "dport", "2224", "unreachable") for node in lost]
+        for rule in rules:
+            self.lab.exec_(here, "ip", "rule", "add", *rule, check=True)
+        yield
+        for rule in rules:
+            self.lab.exec_(here, "ip", "rule", "del", *rule, check=True)
 
     def wait_pacemaker_idle(self, asked):
         """Waits until Pacemaker has no action left to carry out."""

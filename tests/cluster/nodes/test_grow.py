@@ -56,8 +56,9 @@ class Grow(unittest.TestCase):
     def test_a_machine_is_replaced_beside_the_gateway(self):
         def remove(stage, left, lost):
             stage.wait_fenced(lost, timeout=30)
-            stage.lab.exec_(left, "pcs", "cluster", "node", "remove", lost, "--skip-offline",
-                            "--force", check=True, timeout=pcsd.COMMAND_S)
+            with stage.failing_fast(left, lost):
+                stage.lab.exec_(left, "pcs", "cluster", "node", "remove", lost, "--skip-offline",
+                                "--force", check=True, timeout=pcsd.COMMAND_S)
         self.replace(PairStage(nodes=2), remove)
 
     @pytest.mark.release

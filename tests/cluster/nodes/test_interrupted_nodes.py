@@ -171,7 +171,8 @@ class Nodes(InterruptedCase, unittest.TestCase):
             self.switch_off("n4")
             self.wait(lambda: "OFFLINE: [ n4 ]" in self.on("n1", "crm_mon -1"), "n4 is fenced")
             self.assert_refused("must be online", "remove", "n3")
-            self.gaussha("remove", "n4", "--apply", answer="yes\n")
+            with self.stage.failing_fast("n1", "n4"):
+                self.gaussha("remove", "n4", "--apply", answer="yes\n")
             self.assert_cluster("n1", "n2", "n3")
             for node in self.stage.names:
                 self.gaussha("quorum", "disable", node=node)

@@ -70,7 +70,8 @@ class Removal(Bed):
         # Two at once can take corosync longer than a lease lasts: then it is another.
         primary = self.stage.wait_server(lambda node: node in STAYING, "one of the three serves")
         begun, server = now_ms(), self.stage.postmaster(primary)
-        self.assertEqual(self.type_("n1", "remove").count(": Succeeded"), len(STAYING))
+        with self.stage.failing_fast("n1", *REMOVED):
+            self.assertEqual(self.type_("n1", "remove").count(": Succeeded"), len(STAYING))
         for node in STAYING:
             self.lab.wait_until(lambda node=node: self.view_of(node) == (2, 3, (1, 2, 3)), 20,
                                 f"the keeper of {node} counts three nodes, and needs two")

@@ -158,7 +158,8 @@ class WayBack(unittest.TestCase):
             self.lab.power_off(lost)
             self.stage.wait(lambda: f"OFFLINE: [ {lost} ]" in self.on(primary, "crm_mon", "-1"),
                             WAIT_S, "the lost node is fenced")
-            self.stage.gaussha(primary, "replace", lost, "n4", "--addr", address("n4"), *APPLY)
+            with self.stage.failing_fast(primary, lost):
+                self.stage.gaussha(primary, "replace", lost, "n4", "--addr", address("n4"), *APPLY)
             self.lab.power_on(lost)
             self.assert_named(primary, lost)
             self.wait_status(primary, "n4: gaussha copy list")
