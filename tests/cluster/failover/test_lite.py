@@ -130,14 +130,20 @@ class TwoOfThree(unittest.TestCase):
         database.everywhere(self.lab, [node], "gs_ctl build", "gs_ctl", "build", "-D",
                             database.DATADIR, "-b", "full")
 
-    def mend_by_hand(self, old):
-        """Does what `gaussha rearm` says is missing, until nothing is."""
+    def assert_rearm_names_what_is_missing(self, old):
+        """Switches the node on.  Each refusal takes 20 s."""
         self.assert_refused(f"{old} is offline: power it on")
         self.lab.power_on(old)
         self.lab.wait_until(lambda: "gs_ctl build" in self.rearm().stderr, 90,
                             f"{old} is said to have to be built", 1)
         self.assertIn(f"the data of {old} cannot follow", self.said[-1])
-        self.stage.wait(lambda: "rebuilt by hand" in self.crm_mon(), 30,
+
+    def boot(self, old):
+        self.stage.wait_fenced(old)
+        self.lab.power_on(old)
+
+    def mend_by_hand(self, old):
+        self.stage.wait(lambda: "rebuilt by hand" in self.crm_mon(), 90,
                         f"crm_mon says that {old} is to be rebuilt by hand")
         self.build_by_hand(old)
         self.wait_streaming()
@@ -154,9 +160,10 @@ class TwoOfThree(unittest.TestCase):
 
     def test_one_failover_is_made_and_further_ones_wait_until_somebody_rearms(self):
         alone = self.stage.postmaster(ALONE)
-        for name in ("lite", "lite again"):
+        for name, switch_on in (("lite", self.assert_rearm_names_what_is_missing), ("lite again", self.boot)):
             begun = now_ms()
             old, new = self.fail_over()
+            switch_on(old)
             self.mend_by_hand(old)
             fault = self.stage.settled(name, begun, old, lambda primary, new=new: primary == new)
             judged = self.stage.judge(fault)

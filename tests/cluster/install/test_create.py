@@ -190,9 +190,9 @@ class Create(unittest.TestCase):
                      timeout=CREATE_S)
         return time.monotonic() - self.begun
 
-    def install(self, count):
+    def install(self, count, tuned=False):
         """The commands of the install page and no others. Prints how long they take."""
-        self.bare(count, tuned=False)
+        self.bare(count, tuned=tuned)
         with concurrent.futures.ThreadPoolExecutor() as pool:
             making = pool.submit(self.make, *self.lab.nodes())
             written_s = self.write_first(making)
@@ -212,7 +212,7 @@ class Create(unittest.TestCase):
     @pytest.mark.release
     @pytest.mark.alone
     def test_nine_new_hosts_acknowledge_a_write(self):
-        self.install(9)
+        self.install(9, tuned=True)
 
     @pytest.mark.release
     def test_two_hosts_and_the_gateway_after_what_stood_against_it(self):

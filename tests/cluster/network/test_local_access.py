@@ -363,7 +363,7 @@ class Starts(Case):
         self.lab.wait_until(lambda: "the packet filter does not close the ports" in self.on("crm_mon -1f"), 90,
                             "the start is refused", 1)
         self.assertNotIn("gaussdb", self.on("ss -ltnp"))
-        self.on("umount -l $(which nft)")
+        self.on("umount -l $(which nft); pcs resource meta db failure-timeout=5s")
         self.stage.wait_whole(180)
 
     def step_a_restart_has_a_new_port_closed(self):
