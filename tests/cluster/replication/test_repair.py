@@ -89,6 +89,8 @@ class Repair(Healing):
                         f"{name} {'appears' if is_there else 'ends'}")
 
     def assert_rebuild_is_refused(self, words):
+        # The keepers see a new stream a moment later than SQL does, and until then refuse for that.
+        self.stage.wait(self.stage.all_have_scores, 60, "every node has a score")
         server = self.stage.postmaster(self.node)
         status, said = self.gaussha("rebuild", self.node)
         self.assertIn(words, said)
