@@ -22,6 +22,7 @@ import os
 import pathlib
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import time
@@ -340,6 +341,15 @@ def stop(lab, nodes):
     for group in (nodes[:1], nodes[1:]):
         everywhere(lab, group, "gs_ctl stop", "gs_ctl", "stop", "-D", DATADIR,
                    "-m", "fast")
+
+
+def copy_logs(lab, node, target, copy_function=shutil.copy2):
+    """An installer's server logs below LOGS, and one that was set up by hand in its data directory."""
+    for parent in (LOGS, DATADIR):
+        # A node may have no such logs, or remove one meanwhile.
+        with contextlib.suppress(OSError):
+            shutil.copytree(f"{lab.state}/{node}{parent}/pg_log", target, symlinks=True,
+                            copy_function=copy_function, dirs_exist_ok=True)
 
 
 def make_anew(lab, nodes):

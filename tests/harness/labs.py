@@ -39,11 +39,11 @@ def pytest_configure(config):
 
 def copy_logs(lab, target, copy_function=shutil.copy2):
     for node in glob.glob("n?", root_dir=lab.state):
-        for source, name in (("/var/log", node), (f"{database.LOGS}/pg_log", f"{node}/pg_log")):
-            # A node may have no such logs, or remove one meanwhile.
-            with contextlib.suppress(OSError):
-                shutil.copytree(f"{lab.state}/{node}{source}", f"{target}/{name}", symlinks=True,
-                                copy_function=copy_function)
+        # A node may have no such logs, or remove one meanwhile.
+        with contextlib.suppress(OSError):
+            shutil.copytree(f"{lab.state}/{node}/var/log", f"{target}/{node}", symlinks=True,
+                            copy_function=copy_function)
+        database.copy_logs(lab, node, f"{target}/{node}/pg_log", copy_function)
         with contextlib.suppress(OSError):
             copy_function(lab.watchdog_log(node), f"{target}/{node}/watchdog.log")
 

@@ -15,9 +15,7 @@ import contextlib
 import dataclasses
 import itertools
 import json
-import os
 import pathlib
-import shutil
 import subprocess
 import time
 
@@ -539,7 +537,5 @@ class Stage:
 
     def copy_server_logs(self, directory):
         """The database's own logs, to directory/NODE."""
-        for name, parent in itertools.product(self.names, (database.LOGS, database.DATADIR)):
-            logs = f"{self.lab.state}/{name}{parent}/pg_log"
-            if os.path.isdir(logs):
-                shutil.copytree(logs, f"{directory}/{name}", dirs_exist_ok=True)
+        for name in self.names:
+            database.copy_logs(self.lab, name, f"{directory}/{name}")

@@ -62,6 +62,7 @@ def test_each_case_counts_once_and_a_failure_names_values_and_logs(run, tmp_path
 def test_the_logs_of_a_removed_lab_are_saved_only_after_a_failure(run, tmp_path):
     assert run("""
         import pathlib
+        from tests.harness import database
         from tests.lab.cluster import Lab
         os.environ["LAB_STATE"] = os.path.abspath("state")
         @pytest.mark.parametrize("outcome", ["good", "bad"])
@@ -70,11 +71,15 @@ def test_the_logs_of_a_removed_lab_are_saved_only_after_a_failure(run, tmp_path)
                 os.makedirs(f"{lab.state}/n1/var/log")
                 pathlib.Path(lab.state, "n1/var/log/messages").write_text(outcome)
                 pathlib.Path(lab.watchdog_log("n1")).write_text("reset: it was not fed")
+                for node, parent in (("n1", database.LOGS), ("n2", database.DATADIR)):
+                    os.makedirs(f"{lab.state}/{node}{parent}/pg_log")
+                    pathlib.Path(f"{lab.state}/{node}{parent}/pg_log/server.log").write_text(outcome)
             assert outcome == "good"
         """, "--journal=journal")[1] == "1 passed, 1 failed"
     _, failed = results.read(tmp_path / "journal")
     assert results.cause_of(failed, tmp_path / "build/logs")[-1] == "    reset: it was not fed   [n1]"
     assert [log.read_text() for log in tmp_path.rglob("messages")] == ["bad"]
+    assert [log.read_text() for log in tmp_path.rglob("n?/pg_log/server.log")] == ["bad", "bad"]
     assert list((tmp_path / "state").iterdir()) == []
 
 
