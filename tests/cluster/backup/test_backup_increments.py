@@ -29,16 +29,21 @@ class Increments(Kept):
     def sql(self, *statements):
         return database.sql(self.lab, self.stage.need_primary(), *statements, timeout=LONG_S)
 
+    def last_backup(self):
+        return json.loads(self.shell("gaussha backup list --json"))["backups"][-1]
+
     def next_day(self):
         """Changes other pages than before, and makes the daily backup.  Returns the command's
         output, and whether that is an increment."""
         self.day += 1
         self.sql(f"update stock set v = v + {self.day} where i / 500 = {3 * self.day}",
                  f"delete from stock where i / 500 = {3 * self.day + 1}", "checkpoint")
+        started = self.last_backup()["started"]
+        self.stage.wait(lambda: int(time.time()) > started, 5, "the last backup's second is over")
         config = re.sub(r"since=\d+", f"since={int(time.time())}", self.shell(f"{PROPERTY} -G -q").strip())
         self.shell(f"{PROPERTY} -v '{config}'")
         said = self.shell("gaussha backup now")
-        self.newest = json.loads(self.shell("gaussha backup list --json"))["backups"][-1]["id"]
+        self.newest = self.last_backup()["id"]
         return said, "PTRACK" in self.shell(f"cat {STORAGE}/backup/backups/db/{self.newest}/backup.control")
 
     def assert_full(self, reason):
@@ -80,7 +85,7 @@ class Increments(Kept):
 
     def step_an_increment_is_restored_with_exactly_its_rows(self):
         self.assertTrue(self.next_day()[1])
-        first = json.loads(self.shell("gaussha backup list --json"))["backups"][-1]["restores_from"]
+        first = self.last_backup()["restores_from"]
         self.stage.wait(lambda: time.time() > first, 5, "the increment leads to the present")
         rows, then = self.sql(ROWS), self.sql("select clock_timestamp()")
         self.sql("delete from stock")
