@@ -38,8 +38,6 @@ class Increments(Kept):
         self.day += 1
         self.sql(f"update stock set v = v + {self.day} where i / 500 = {3 * self.day}",
                  f"delete from stock where i / 500 = {3 * self.day + 1}", "checkpoint")
-        started = self.last_backup()["started"]
-        self.stage.wait(lambda: int(time.time()) > started, 5, "the last backup's second is over")
         config = re.sub(r"since=\d+", f"since={int(time.time())}", self.shell(f"{PROPERTY} -G -q").strip())
         self.shell(f"{PROPERTY} -v '{config}'")
         said = self.shell("gaussha backup now")

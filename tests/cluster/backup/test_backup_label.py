@@ -31,8 +31,11 @@ class Label(Kept):
         """Returns the command, and the pid of its gs_probackup, which is stopped."""
         self.shell(f"touch {HOLD}")
         child = self.lab.popen(self.node, *command, user=user)
-        pid = self.shell(f"until [ -s {LABEL} ]; do sleep 0.05; done; pid=$(pgrep -ox gs_probackup); "
-                         f"kill -STOP $pid; rm {HOLD}; echo $pid")
+        self.stage.wait(lambda: child.poll() is not None or self.shell(f"cat {LABEL} || :"),
+                        BACKUP_S, "the backup has written its label")
+        if child.poll() is not None:
+            self.fail(f"the backup has ended: {child.communicate()}")
+        pid = self.shell(f"pid=$(pgrep -ox gs_probackup); kill -STOP $pid; rm {HOLD}; echo $pid")
         return child, pid.strip()
 
     def back_up(self):
