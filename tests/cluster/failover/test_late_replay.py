@@ -89,23 +89,27 @@ class LateReplay(Bed):
             rf"{words} \d+ MB, so the takeover would take about \d\d+ s\n\Z", self.said("status")))
         announced = self.steady_estimate()
         self.servers = {node: self.stage.postmaster(node) for node in (self.slow, self.other)}
-        self.failed_before = self.failed_promotions()
+        self.earlier = {node: len(self.all_failed_promotions(node)) for node in self.servers}
         with self.wal_withheld(behind):
             begun_ms = now_ms()
             self.lab.power_off(self.primary)
         self.addCleanup(self.stage.power_on, self.primary)
         return begun_ms, announced
 
-    def failed_promotions(self):
-        logs = "\n".join(self.lab.logs([self.slow, self.other]))
-        return len(re.findall(r"Result of promote operation for db on \w+: (?!ok).* call=", logs))
+    def all_failed_promotions(self, node):
+        logs = "\n".join(self.lab.logs([node]))
+        return re.findall(rf"Result of promote operation for db on {node}: (?!ok)(.*) \| .* call=", logs)
+
+    def failed_promotions(self, node):
+        """Their results since the power cut."""
+        return self.all_failed_promotions(node)[self.earlier[node]:]
 
     def await_commits(self, begun_ms, failures):
         """Returns the clients' wait.  No standby may have been restarted or rebuilt."""
         self.stage.wait_answer(now_ms(), 200)
         waited = self.assert_nothing_lost(self.stage.settled("power-off", begun_ms, self.primary))["silence_s"]
         self.assertEqual({node: self.stage.postmaster(node) for node in self.servers}, self.servers)
-        self.assertEqual(self.failed_promotions() - self.failed_before, failures)
+        self.assertEqual(len(self.failed_promotions(self.slow)), failures)
         return waited
 
     def await_announced(self, begun_ms, announced):
@@ -131,13 +135,17 @@ class LateReplay(Bed):
         begun_ms, announced = self.cut_power_with_one_late(behind=self.other)
         self.wait("the ready standby yields", lambda: "has later WAL" in self.attribute(self.other, "promotion"))
         self.await_announced(begun_ms, announced)
+        # A quick Pacemaker still uses the earlier score, and the keeper then refuses the grant.
+        refusal = f"error (not promoted: {self.slow} has later WAL, and commits would wait for its rebuild)"
+        self.assertIn(self.failed_promotions(self.other), ([], [refusal]))
         self.assertEqual(self.stage.served(), self.slow)
 
     def test_a_promotion_that_begins_too_early_costs_no_replay(self):
         begun_ms, _ = self.cut_power_with_both_late()
         self.wait("it has no score", lambda: self.lab.attribute(self.slow, "master-db") == "-INFINITY")
         self.slow_down([self.slow], times=20, when="attrd_updater -Q -n master-db | grep -qv INFINITY")
-        self.wait("the promotion fails", lambda: self.failed_promotions() > self.failed_before)
+        self.wait("the promotion fails", lambda: self.failed_promotions(self.slow))
         self.slow_down([self.slow])
         self.await_commits(begun_ms, failures=1)
+        self.assertEqual(self.failed_promotions(self.other), [])
         self.assertEqual(self.stage.served(), self.slow)
