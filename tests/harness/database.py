@@ -330,6 +330,12 @@ def make_client_database(lab, primary):
         database=CLIENT_DATABASE)
 
 
+def bytes_of(position):
+    """The number of a WAL position such as 0/2023AB8."""
+    high, low = position.split("/")
+    return int(high, 16) << 32 | int(low, 16)
+
+
 def conninfo(host):
     """How clients connect."""
     return (f"host={host} port={PORT} user={CLIENT_USER} dbname={CLIENT_DATABASE} "

@@ -180,6 +180,11 @@ class Faults(Kept):
         before = len(self.server_log(old))
         database.sql(self.lab, old, "create table big (i int)",
                      "insert into big select generate_series(1, 1000000)")
+        # A switchover is refused while the standby's last report is far behind.
+        end = self.position(old)
+        self.stage.wait(lambda: all(database.bytes_of(one["lsn"] or "0/0") >= end
+                                    for one in self.stage.keeper(old)["nodes"]),
+                        30, "the standbys have reported this WAL")
         fault = self.stage.switchover()
         self.assert_clean(fault)
         log = self.server_log(old)[before:]
@@ -188,8 +193,10 @@ class Faults(Kept):
         # One that was killed has none, and begins to recover behind the other.
         self.assertLess(max(self.written(log, "shutdown immediate"), default=0), max(ahead) / 10)
         # The standbys had little of the last segment to get again.
-        position = database.sql(self.lab, fault.new, "select pg_current_xlog_location()")
-        self.assertLess(int(position.split("/")[1], 16) % SEGMENT, SEGMENT / 8)
+        self.assertLess(self.position(fault.new) % SEGMENT, SEGMENT / 8)
+
+    def position(self, primary):
+        return database.bytes_of(database.sql(self.lab, primary, "select pg_current_xlog_location()"))
 
     @staticmethod
     def written(log, cause):

@@ -73,9 +73,7 @@ class Loss(Kept):
     def write(self, nbytes):
         """Returns the number of rows, when the standby's keeper knows of their WAL."""
         def end_of(node):
-            high, low = next(one["lsn"] for one in self.status()["nodes"]
-                             if one["name"] == node).split("/")
-            return int(high, 16) << 32 | int(low, 16)
+            return database.bytes_of(next(one["lsn"] for one in self.status()["nodes"] if one["name"] == node))
         rows = nbytes // ROW_BYTES
         self.sql(self.old, f"insert into ballast select repeat('x', {ROW_BYTES}) "
                            f"from generate_series(1, {rows})")
