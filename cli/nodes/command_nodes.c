@@ -147,6 +147,21 @@ await_keepers(
 	return true;
 }
 
+/*
+ * Pacemaker takes the primary for a standby between the reload and the next
+ * monitor. A change of the CIB in that moment, even the end of this command,
+ * would restart the address or move the primary. A timeout is no error, because
+ * the parameter is set.
+ */
+static bool
+update_parameters(const struct plan *script, unsigned i, struct why *why)
+{
+	if (!plan_apply_step(script, i, why))
+		return false;
+	(void)pacemaker_await_idle(SETTLE_MS, NULL);
+	return true;
+}
+
 static bool
 run_step(const struct nodes_facts *facts, const struct nodes_plan *plan,
     unsigned i, struct why *why)
@@ -156,6 +171,8 @@ run_step(const struct nodes_facts *facts, const struct nodes_plan *plan,
 
 	if (action == NODES_RUN)
 		return plan_apply_step(&plan->script, i, why);
+	if (action == NODES_UPDATE)
+		return update_parameters(&plan->script, i, why);
 	if (action == NODES_FORGET)
 		return plan_apply_step(&plan->script, i, why) &&
 		       nodes_apply_forget(step->args[step->nargs - 1], why);
@@ -243,7 +260,8 @@ step_of_plan(
 	struct driver_step step = plan_act(action, i + 1);
 
 	step.keeps_facts = action == RUN_STEP || i + 1 < plan->npreparing;
-	if (plan->actions[i] == NODES_RUN && action != AUTHORISE)
+	if (plan->actions[i] == NODES_UPDATE ||
+	    (plan->actions[i] == NODES_RUN && action != AUTHORISE))
 		step.advice =
 		    "the cluster may tolerate no failure now; " INTERRUPT_REPEAT;
 	return step;

@@ -485,6 +485,7 @@ begin_update(const struct cib_database *resource, const char *why,
 	    "Wait until \"crm_mon -1\" shows no failed action");
 	begin_step(plan, why, "pcs resource update");
 	plan_step_arg(&plan->script, "%s", resource->name);
+	plan->actions[plan->script.nsteps - 1] = NODES_UPDATE;
 }
 
 static bool

@@ -122,6 +122,11 @@ enum nodes_action {
 	 * forgotten the node.
 	 */
 	NODES_FORGET,
+	/*
+	 * Runs the step's change of a resource parameter, and waits until
+	 * Pacemaker has reloaded the agents.
+	 */
+	NODES_UPDATE,
 	NODES_AWAIT_DEVICE,
 	NODES_AWAIT_COPY,
 	NODES_AWAIT_NO_FAILURE,

@@ -168,6 +168,7 @@ class WayBack(unittest.TestCase):
             self.on("n4", "test", "-s", "/var/lib/gaussha/db.record.former")
             self.assert_one_change_at_a_time(primary, "n4", removed)
             self.on(primary, "gaussha", "remove", removed, *APPLY)
+            self.assert_ended_after_the_reload(primary)
             self.expect(primary, "n4")
         for words in (["status"], ["check", "--local"]):
             said = self.says(removed, *words)
@@ -177,6 +178,14 @@ class WayBack(unittest.TestCase):
         self.assertIn("this server belongs to no cluster", self.says(removed, "status", "--json"))
         self.assertNotIn('database="db"', self.on(removed, "gaussha", "metrics"))
         self.assert_failover()
+
+    def assert_ended_after_the_reload(self, primary):
+        """The end of a command changes the CIB: doc/developers/processes.md says what that costs
+        between the reload and the next monitor."""
+        log = "\n".join(self.lab.logs([primary]))
+        *_, since_change = log.split('name="sync_standbys" value="1"')
+        self.assertRegex(since_change, r"(?s)Result of reload-agent operation.*for db on \w+: promoted"
+                                       r".*-- /cib/configuration/crm_config\S*gaussha_unfinished-add")
 
     def assert_one_change_at_a_time(self, one, other, node):
         undecided = self.lab.popen(one, "gaussha", "remove", node, "--apply", stdin=subprocess.PIPE)

@@ -361,7 +361,8 @@ run_plan(unsigned nsteps)
 			return refuse("it is interrupted");
 		}
 
-		if (action == NODES_RUN || action == NODES_FORGET)
+		if (action == NODES_RUN || action == NODES_FORGET ||
+		    action == NODES_UPDATE)
 			ok = run_step(&plan.script.steps[i]);
 		else if (action == NODES_SET_VOTES)
 			command.file.device_votes = plan.votes;

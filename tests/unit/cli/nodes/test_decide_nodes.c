@@ -66,6 +66,8 @@ steps(void)
 	text[0] = '\0';
 	for (unsigned i = 0; i < plan.script.nsteps; i++) {
 		(void)plan_format_step(&plan.script.steps[i], line);
+		CHECK_EQ(plan.actions[i] == NODES_UPDATE,
+		    strstr(line, "pcs resource update") == line);
 		if (plan.actions[i] == NODES_SET_VOTES)
 			snprintf(line, sizeof(line), "votes %u", plan.votes);
 		n += (size_t)snprintf(text + n, sizeof(text) - n, "%.200s; ",
