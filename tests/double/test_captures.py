@@ -4,6 +4,7 @@
 captures/ is run again, in the same situation, and compared."""
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import time
@@ -556,6 +557,17 @@ def test_a_standby_with_empty_wal_crashes_at_its_start(s):
     s.ctl("stop -D /data/dn2 -m immediate")
     s.replay("damaged-01-start-with-empty-wal")
     s.replay("damaged-02-log")
+
+
+def test_a_receiver_without_a_primary_logs_the_same_sqlstate(s):
+    """This capture is from openGauss 5.0.3."""
+    captured = read(pathlib.Path(__file__).with_name("captures") / "receiver-01-log-without-primary.txt")
+    code = re.search(r" (\w{5}) +0 \[BACKEND\]", captured)[1]
+    pair(s)
+    s.ctl("stop -D /data/dn1 -m immediate")
+    logs = pathlib.Path(s.directory("dn2"), "pg_log")
+    wait_for("the receiver's message", lambda: any(
+        f" {code} FATAL:  could not connect" in read(log) for log in logs.iterdir()))
 
 
 def test_gs_probackup_keeps_its_catalog(s):

@@ -36,6 +36,20 @@ struct connection {
 static WalReceiverFunctionsType *libpq_functions;
 static WalReceiverFunctionsType functions;
 static char slot_name[NAMEDATALEN];
+static emit_log_hook_type next_hook;
+
+/* openGauss's receiver has no SQLSTATE of the class 08, which marks a client's
+ * message. */
+static void
+on_log(ErrorData *error)
+{
+	if (error->sqlerrcode == ERRCODE_CONNECTION_FAILURE)
+		error->sqlerrcode =
+		    board->streaming ? MAKE_SQLSTATE('2', '9', '0', '0', '0')
+				     : MAKE_SQLSTATE('Y', 'Y', '0', '0', '4');
+	if (next_hook != NULL)
+		next_hook(error);
+}
 
 static void
 forget_stream(int code, Datum arg)
@@ -320,6 +334,8 @@ connect_to_peer(
 		    conninfo, logical, appname, err);
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	before_shmem_exit(forget_stream, 0);
+	next_hook = emit_log_hook;
+	emit_log_hook = on_log;
 	/* A receiver is only asked for when pg_wal has no more. */
 	board->exhausted = true;
 	if (board->role != FACE_PENDING && board->reason == REASON_NONE &&
