@@ -226,6 +226,16 @@ class Stage:
     def wait_whole(self, timeout=REJOIN_S, absent=()):
         return self.wait(lambda: self.is_whole(*absent), timeout, WHOLE)
 
+    def wait_can_back_up(self, node, timeout=REJOIN_S):
+        """The node's own keeper learns a moment later than the primary that the node streams,
+        and rebuilt data needs some time to become consistent."""
+        def knows_its_role():
+            nodes = [one for one in self.keeper(node).get("nodes", ()) if one.get("answered")]
+            return (any(one["role"] == "Primary" and one["leased"] for one in nodes)
+                    and not any(one["inconsistent"] for one in nodes)
+                    and any(one["name"] == node and (one["role"] == "Primary" or one["receiving"]) for one in nodes))
+        self.wait(knows_its_role, timeout, f"{node} can make a backup")
+
     def named_standbys(self, primary):
         """The standbys of the only rule in the record, or None.  Asks the primary's keeper,
         because the attribute db-record lags."""

@@ -35,8 +35,7 @@ class Increments(Kept):
     def next_day(self):
         """Changes other pages than before, and makes the daily backup.  Returns the command's
         output, and whether that is an increment."""
-        self.stage.wait(lambda: not any(one["inconsistent"] for one in self.stage.keeper(self.node)["nodes"]),
-                        LONG_S, "rebuilt data has become consistent")
+        self.stage.wait_can_back_up(self.node, LONG_S)
         self.day += 1
         self.sql(f"update stock set v = v + {self.day} where i / 500 = {3 * self.day}",
                  f"delete from stock where i / 500 = {3 * self.day + 1}", "checkpoint")

@@ -46,6 +46,10 @@ class Room(Kept):
         self.assertEqual(done.returncode, status)
         return said
 
+    def back_up(self, node):
+        self.stage.wait_can_back_up(node, LONG_S)
+        self.gaussha(node, "backup", "now")
+
     def has(self, node, path):
         return self.lab.exec_(node, "test", "-e", path).returncode == 0
 
@@ -138,7 +142,7 @@ class Room(Kept):
 
     def step_without_room_anywhere_the_others_keep_their_data_until_it_runs(self):
         self.delete_copies()
-        self.gaussha("n2", "backup", "now")
+        self.back_up("n2")
         for node in self.stage.names:
             self.fill(node)
         advice, said = self.interrupt("n1", self.drop_table(), lambda: self.has("n1", f"{INNER}/base"))
@@ -163,7 +167,7 @@ class Room(Kept):
         wal = self.shell("n2", f"realpath {DATADIR}/pg_xlog")
         self.gaussha("n1", "start", "--timeout", LONG_S)
         self.stage.wait_whole(LONG_S)
-        self.gaussha("n2", "backup", "now")
+        self.back_up("n2")
         self.fill("n3")
         plan = self.gaussha("n2", "restore", *self.drop_table(), stdin="n2\n").partition("Stopping db")[0]
         self.assertEqual(re.findall(r"(n\d) copies its former data", plan), ["n2", "n1"])
