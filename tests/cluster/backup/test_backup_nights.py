@@ -24,8 +24,8 @@ PAUSE_S = 1
 Row = collections.namedtuple("Row", "number sent ended is_in_doubt")
 
 
-def text_of(moment):
-    return time.strftime("%Y-%m-%d %H:%M:%S+00", time.gmtime(moment))
+def text_of(moment, fraction=""):
+    return time.strftime(f"%Y-%m-%d %H:%M:%S{fraction}+00", time.gmtime(moment))
 
 
 class Nights(Backing):
@@ -74,8 +74,9 @@ class Nights(Backing):
     def check_time(self, moment):
         """Restores beside the cluster, and compares the rows.  Returns the tables."""
         node = self.standbys()[0]
-        said = self.shell(node, f"echo no | gaussha restore --to '{text_of(moment)}' "
-                          f"--timeout {BACKUP_S}", check=False)
+        # As doc/restore.md says, the time of the last restore would only finish that one.
+        text = text_of(moment, ".000001" if moment == self.target else "")
+        said = self.shell(node, f"echo no | gaussha restore --to '{text}' --timeout {BACKUP_S}", check=False)
         self.assertIn("not confirmed", said)
         self.assertNotIn("NOT REACHED", said)
         self.shell(node, f"gaussha copy open {UNPACKED}")
@@ -154,6 +155,9 @@ class Nights(Backing):
     def step_a_second_try_finds_the_table_at_the_first_listed_time(self):
         self.assertEqual(self.listed()["restorable"][0]["from"], self.before_mistake)
         self.assertIn("orders", self.check_time(self.before_mistake))
+
+    def step_the_time_of_the_restore_can_be_restored_again(self):
+        self.check_time(self.target)
 
     def step_a_random_time_of_each_span_and_the_last_before_the_restore_have_their_rows(self):
         for span in self.listed()["restorable"]:
