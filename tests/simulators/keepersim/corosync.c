@@ -538,14 +538,22 @@ sim_corosync_worker_expect(
 
 /* The quorum device's vote. */
 
+static void
+set_vote(struct node *node, bool has_vote)
+{
+	if (node->has_vote && !has_vote)
+		node->voted_term = host_stored_term(node);
+	node->has_vote = has_vote;
+	node->awaits_vote = false;
+}
+
 void
 corosync_vote(struct node *node, struct ring ring, bool cast)
 {
 	if (!ring_equal(ring, node->ring))
 		return;
 	judge_note_support(node);
-	node->has_vote = cast;
-	node->awaits_vote = false;
+	set_vote(node, cast);
 	node->vote_ends_at = world.now + timers().device_timeout_ms;
 }
 
@@ -568,7 +576,7 @@ step_votes(struct node *node)
 	if (node->vote_ends_at <= world.now ||
 	    (node->awaits_vote &&
 		world.now - node->ring_at >= timers().sync_timeout_ms)) {
-		node->has_vote = node->awaits_vote = false;
+		set_vote(node, false);
 		node->vote_ends_at = 0;
 	}
 	if (!node->is_syncing) {

@@ -112,6 +112,14 @@ is_majority_alone(const struct node *node)
 	       (node->has_vote && node_set_count(node->cluster) == 2);
 }
 
+/* The vote may end between the storing of a grant and the agent's next poll. */
+static bool
+was_majority_alone(const struct node *node, uint64_t term)
+{
+	return is_majority_alone(node) ||
+	       (node->voted_term >= term && node_set_count(node->cluster) == 2);
+}
+
 /* Any other view has at least two electors, which have stored the grant. */
 void
 judge_grant(const struct node *node, uint64_t term)
@@ -120,7 +128,7 @@ judge_grant(const struct node *node, uint64_t term)
 
 	EACH_IN (other, node->cluster)
 		nstored += host_stored_term(other) >= term;
-	if (nstored < (is_majority_alone(node) ? 1 : 2))
+	if (nstored < (was_majority_alone(node, term) ? 1 : 2))
 		judge_violation("S3: a grant is not stored by a majority");
 }
 
