@@ -209,6 +209,8 @@ class Secured(Link):
         self.edit_hba(node, f"\\,{host}/32,d")
         self.stage.wait(lambda: f"{host}/32 trust" in self.shell(node, f"cat {HBA}"), 20,
                         "the keeper has restored the line")
+        # The keeper's reload may come late, so that the server reads the mounted file.
+        self.addCleanup(self.shell, node, f"gs_ctl reload -D {database.DATADIR}")
         # The keeper cannot replace a mount point.
         self.addCleanup(self.lab.unmount, node, HBA)
         self.lab.exec_(node, "sh", "-ec", f"grep -vF {host}/32 {HBA} >/run/hba; "
