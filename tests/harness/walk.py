@@ -10,6 +10,7 @@ first line only observe, and do not count.  A slow child is also interrupted in 
 
 If a unit test walks the command on a simulated host (tests/unit/walk.h), one interruption is
 enough here.  at= selects it, by a pattern for "line TEXT", "child WORDS" or "middle of WORDS".
+A child that is selected so waits for its interruption, because it might end between two looks.
 """
 import collections
 import contextlib
@@ -19,6 +20,7 @@ import select
 import signal
 import time
 
+from tests.harness.preloaded import add_library
 from tests.lab.cluster import LabError
 
 CTRL_C, POWER_CUT, FAILURE = "Ctrl-C", "power cut", "failure"
@@ -143,7 +145,7 @@ class Walk:
     def run(self, *words):
         """Returns the output of the attempt that ends with 0.  The caller checks the result."""
         for _ in range(ATTEMPTS_MAX):
-            attempt = Attempt(self.lab, self.node, words)
+            attempt = Attempt(self.lab, self.node, (*self.environment(), *words))
             try:
                 said = self.follow(attempt)
             finally:
@@ -155,6 +157,11 @@ class Walk:
                 raise LabError(f"{' '.join(words)} was never interrupted: {said}")
             return said
         raise LabError(f"{' '.join(words)} has not finished in {ATTEMPTS_MAX} attempts")
+
+    def environment(self):
+        if self.interruptions > 0 or not (self.at or "").startswith("child "):
+            return ()
+        return f"LD_PRELOAD={add_library(self.lab, 'hold_child')}", f"HOLD_CHILD={self.at}"
 
     def is_wanted(self, step):
         return self.at is None or (
