@@ -324,7 +324,7 @@ struct node {
 	bool is_quorate, has_seen_all;
 	bool is_registered; /* the quorum device */
 	bool has_vote;
-	uint64_t voted_term; /* on its disk when it last had the vote */
+	uint64_t voted_term;  /* on its disk when it last had the vote */
 	int64_t vote_ends_at; /* 0: the device counts as dead */
 	bool is_syncing, awaits_vote;
 	int64_t ring_at;
