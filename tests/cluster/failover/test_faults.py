@@ -4,17 +4,16 @@ writes all the time, and the judge."""
 import json
 import os
 import re
-import subprocess
 import time
 import unittest
 
 import pytest
 
 from tests.harness import database, speed
-from tests.harness.keepers import BUILT
 from tests.harness.kept import Kept
 from tests.harness.log_tail import LogTail
-from tests.harness.stage import BUSY_MS, CHECKOUT, Fault, Stage, now_ms
+from tests.harness.preloaded import add_library
+from tests.harness.stage import BUSY_MS, Fault, Stage, now_ms
 
 pytestmark = pytest.mark.rotating
 
@@ -41,7 +40,7 @@ class Laden(Stage):
     /run/linger and /run/away on a node."""
 
     def make_database(self):
-        lingers, away = (self.lab.add_tool(f"{BUILT}/{name}.so") for name in ("lingers", "nss_away"))
+        lingers, away = (add_library(self.lab, name) for name in ("lingers", "nss_away"))
         for node in self.names:
             self.lab.exec_(node, "sh", "-c", f"echo {lingers} >/etc/ld.so.preload", check=True)
             self.lab.exec_(node, "sh", "-ec", NAME_SERVICE, away, check=True)
@@ -51,14 +50,6 @@ class Laden(Stage):
 class Faults(Kept):
     PAUSE_MS = BUSY_MS
     STAGE = Laden
-
-    @classmethod
-    def setUpClass(cls):
-        os.makedirs(BUILT, exist_ok=True)
-        for name in ("lingers", "nss_away"):
-            subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-O1", "-shared", "-fPIC", "-o",
-                            f"{BUILT}/{name}.so", f"{CHECKOUT}/tests/cluster/programs/{name}.c"], check=True)
-        super().setUpClass()
 
     def setUp(self):
         self.stage.wait_whole()
