@@ -14,10 +14,11 @@ TOGETHER = $(PYTEST) -n $(WORKERS)
 PRODUCT_SUM = $(eval PRODUCT_SUM := $(shell /usr/bin/python3 -m tests.harness.sums))$(PRODUCT_SUM)
 RUN_NAME    = $(PRODUCT_SUM)$(if $(SHARD),-$(subst /,of,$(SHARD))).tsv
 RESULTS     = /usr/bin/python3 -m tests.harness.results
-SUM_UP      = $(RESULTS) sum $(JOURNAL) "product $(PRODUCT_SUM)$(if $(SHARD),$(comma) shard $(SHARD)):"
+SELECTION   = $(if $(SHARD),$(comma) shard $(SHARD))$(if $(ONLY),$(comma) only $(ONLY))
+SUM_UP      = $(RESULTS) sum $(JOURNAL) "product $(PRODUCT_SUM)$(SELECTION):"
 
 # $(call resumed,pytest's command): leaves out the cases that have passed according to JOURNAL.
-resumed = $(RESULTS) prune $(JOURNAL) && $(1) --resume; status=$$?; $(SUM_UP) && [ $$status = 0 ]
+resumed = $(RESULTS) prune $(JOURNAL) && $(1) --resume; $(SUM_UP) $$?
 
 # $(call in_two_passes,options): the cases that can share the host, then those
 # that need it alone.  In the first pass, the cases without a lab run beside two labs,
@@ -33,7 +34,7 @@ in_two_passes = earlier=$$(cat $(JOURNAL) 2>/dev/null | wc -l); \
     wait $$beside; on_one_host=$$?; kill $$computing 2>/dev/null; wait $$computing; trap - INT TERM; \
     $(TOGETHER) $(1) --resume --no-retry-after=$$earlier -m computes; computed=$$?; \
     $(PYTEST) $(1) --resume -m 'not real and not vm and alone'; alone=$$?; \
-    $(SUM_UP) && [ $$together$$on_one_host$$computed$$alone = 0000 ]
+    $(SUM_UP) $$together $$on_one_host $$computed $$alone
 
 check: deps-check
 	@echo "check: building, which takes some minutes the first time"

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The results of test runs in a file, the journal, which has one line for each case.
 
-usage: python3 -m tests.harness.results sum|prune|durations JOURNAL [TITLE]
-  sum        prints the failed cases, their causes, and the closing line after TITLE
+usage: python3 -m tests.harness.results sum|prune|durations JOURNAL [TITLE STATUS...]
+  sum        prints the failed cases, their causes, and the closing line after TITLE;
+             each STATUS is the exit status of a pytest that has written to JOURNAL
   prune      deletes the results of another product, and of tests that have changed
   durations  writes the measured seconds to tests/durations.tsv
 """
@@ -74,6 +75,11 @@ def closing_line(results):
     return f"{count['passed']} passed, {count['failed']} failed{skipped}"
 
 
+def is_complete(statuses, has_failed_case):
+    """A pytest that has run all its cases ends with 0, or with 1 if one of them has failed."""
+    return all(status == "0" or (status == "1" and has_failed_case) for status in statuses)
+
+
 def durations():
     """{(tier, group): its usual seconds}"""
     return {(tier, group): int(seconds) for tier, seconds, group in rows(DURATIONS)}
@@ -90,7 +96,7 @@ def write_durations(results):
 
 
 def main():
-    if len(sys.argv) not in (3, 4) or sys.argv[1] not in ("sum", "prune", "durations"):
+    if len(sys.argv) < 3 or sys.argv[1] not in ("sum", "prune", "durations"):
         sys.exit(__doc__)
     journal = pathlib.Path(sys.argv[2])
     if sys.argv[1] == "prune":
@@ -106,8 +112,9 @@ def main():
     failed = [case for case, result in results.items() if result.outcome == "failed"]
     for case in failed:
         print(f"FAILED {case}", *cause_of(case), sep="\n")
-    print(*sys.argv[3:], closing_line(results.values()))
-    sys.exit(bool(failed))
+    complete = is_complete(sys.argv[4:], bool(failed))
+    print(*sys.argv[3:4], ("" if complete else "INCOMPLETE, so far ") + closing_line(results.values()))
+    sys.exit(bool(failed) or not complete)
 
 
 if __name__ == "__main__":

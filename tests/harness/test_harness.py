@@ -148,6 +148,19 @@ def test_an_interrupted_run_cleans_up_and_is_continued(run, tmp_path):
     assert results.closing_line(results.read(tmp_path / "journal").values()) == "3 passed, 0 failed"
 
 
+@pytest.mark.parametrize("outcome, statuses, status, counts", [
+    ("passed", "0 0", 0, "1 passed, 0 failed"), ("failed", "1 0", 1, "0 passed, 1 failed"),
+    ("passed", "0 2", 1, "INCOMPLETE, so far 1 passed, 0 failed"),
+    ("passed", "1", 1, "INCOMPLETE, so far 1 passed, 0 failed"),
+    ("failed", "1 137", 1, "INCOMPLETE, so far 0 passed, 1 failed")])
+def test_the_closing_line_tells_whether_the_run_came_to_its_end(tmp_path, outcome, statuses, status, counts):
+    results.append(tmp_path / "journal", "test_sample.py::test_a", results.Result(outcome, 0, "quick"))
+    done = subprocess.run(
+        [sys.executable, "-m", "tests.harness.results", "sum", tmp_path / "journal", "shard 1/2:", *statuses.split()],
+        cwd=CHECKOUT, stdout=subprocess.PIPE, text=True, check=False)
+    assert (done.returncode, done.stdout.splitlines()[-1]) == (status, f"shard 1/2: {counts}")
+
+
 def test_only_the_failures_of_earlier_runs_are_repeated(run, tmp_path):
     for name in ("earlier", "now"):
         results.append(tmp_path / "journal", f"test_sample.py::test_{name}", results.Result("failed", 0, "quick"))
