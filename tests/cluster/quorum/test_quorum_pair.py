@@ -56,6 +56,29 @@ class Vouched(unittest.TestCase):
             stage.lab.heal()
             stage.power_on(old)
 
+    def test_a_survivor_that_has_stalled_is_promoted_on_an_administrator_s_word(self):
+        with PairStage(nodes=2) as stage:
+            old, new = stage.begin(self)
+            begun, pair = now_ms(), pairs.Pair(stage.lab)
+
+            def wait_said(words):
+                stage.lab.wait_until(lambda: pair.said(new, words), 30, words, 0.05)
+
+            stage.lab.power_off(old)
+            wait_said(f"votes for {new}, without {old}")
+            stage.lab.exec_(new, "pkill", "-STOP", "-x", "gausshad", check=True)
+            wait_said("this node has given up")
+            stage.lab.exec_(new, "pkill", "-CONT", "-x", "gausshad", check=True)
+            wait_said("the other half may have gone on without this one")
+            self.assertFalse(pair.quorate(new))
+            # The keeper refuses until the device has told it of this decision.
+            stage.lab.wait_until(lambda: stage.lab.exec_(
+                new, "gaussha", "quorum", "confirm", "--off", old, "--yes").returncode == 0,
+                10, "the confirmation is accepted", 0.05)
+            judged = stage.judge(stage.settled("stalled", begun, old, lambda now: now == new))
+            self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
+            stage.power_on(old)
+
 
 @pytest.mark.release
 class Returning(unittest.TestCase):
