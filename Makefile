@@ -40,8 +40,10 @@ HARDEN   := -fstack-protector-strong -fPIE \
 SANITIZE := $(if $(SAN),-fsanitize=address$(comma)undefined -fno-sanitize-recover,$(HARDEN))
 # Evaluated once, when the first source is compiled: `make deps` may have to
 # install pkg-config first.
-LIBRARIES = $(eval LIBRARIES := $(shell pkg-config --cflags libqb libpq libxml-2.0 json-c))$(LIBRARIES)
-DEFINES  := -D_GNU_SOURCE -DGAUSSHA_VERSION='"$(VERSION)"' \
+LIBRARIES = $(eval LIBRARIES := $(shell pkg-config --cflags libqb libpq libxml-2.0 json-c) \
+    $(patsubst -I%,-isystem %,$(shell pkg-config --cflags gio-2.0)))$(LIBRARIES)
+DEFINES  := -D_GNU_SOURCE -DGLIB_VERSION_MIN_REQUIRED=GLIB_VERSION_2_56 \
+            -DGLIB_VERSION_MAX_ALLOWED=GLIB_VERSION_2_56 -DGAUSSHA_VERSION='"$(VERSION)"' \
             -DDB_WORKER_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-sql"' \
             -DEXPORT_PROGRAM='"$(LIBEXECDIR)/gaussha/gausshad-export"' \
             -DLOCALE_DIRECTORY='"$(LOCALEDIR)"' \
@@ -86,8 +88,8 @@ all: $(addprefix $(BUILD)/,$(AGENTS) $(DAEMONS) $(HELPERS) $(FENCES) $(COMMANDS)
 
 # All sources in and below one of these folders, except main.c, are one archive.
 # A folder uses only those after it: doc/developers/architecture.md.
-BASE    := qdevice keeper cpg fencing gauss ocf lib
-FOLDERS := cli $(addprefix agents/,$(AGENTS) $(FENCES)) $(BASE)
+BASE    := quorumd keeper protocol links cpg fencing gauss ocf lib
+FOLDERS := cli backup $(addprefix agents/,$(AGENTS) $(FENCES)) $(BASE)
 archives = $(foreach folder,$(1),$(BUILD)/$(subst /,-,$(folder)).a)
 sources  = $(sort $(filter-out %/main.c,$(wildcard $(1:=/*.c) $(1:=/*/*.c) $(1:=/*/*/*.c))))
 objects  = $(patsubst %.c,$(BUILD)/%.o,$(1))
@@ -105,7 +107,7 @@ $(BUILD)/%.o: %.c VERSION
 
 ## Programs.
 
-LINK = $(Q)$(CC) $(ALL_LDFLAGS) $(filter %.o %.a,$^) -o $@
+LINK = $(Q)$(CC) $(ALL_LDFLAGS) $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group -o $@
 
 # An agent's meta-data and manual page are made from its own table when it is
 # built: a monitor does not pay for libxml2.
@@ -131,7 +133,7 @@ $(foreach a,$(AGENTS),$(eval $(call agent,$(a))))
 DAEMON_LIBS := -ldl -lqb -lcpg -lquorum -lvotequorum -lcmap -lcfg -lcorosync_common -lcrypto
 $(BUILD)/gausshad: $(BUILD)/keeper/dispatch/main.o $(SHARED)
 	$(LINK) $(DAEMON_LIBS)
-$(BUILD)/gaussha-quorumd: $(BUILD)/qdevice/main.o $(SHARED)
+$(BUILD)/gaussha-quorumd: $(BUILD)/quorumd/main.o $(SHARED)
 	$(LINK) $(DAEMON_LIBS)
 
 # The keeper leaves SQL to these two, so that libpq stays out of it.  They load
@@ -152,9 +154,12 @@ $(BUILD)/finding_rows.o: $(BUILD)/finding_rows.c
 	$(Q)$(CC) $(ALL_CFLAGS) -c $< -o $@
 $(call archives,cli): $(BUILD)/finding_rows.o
 
+# What the command links.  The daemons and the agents stay without GLib, which aborts
+# when memory runs out and starts threads.
+COMMAND_LIBS := -lxml2 -ljson-c -lgio-2.0 -lgobject-2.0 -lglib-2.0
 CATALOG := $(BUILD)/catalogs/zh_CN/LC_MESSAGES/gaussha.mo
-$(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli) $(SHARED) | $(CATALOG)
-	$(LINK) -lxml2 -ljson-c -ldl -lqb -lcpg -lcorosync_common -lcrypto
+$(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli backup) $(SHARED) | $(CATALOG)
+	$(LINK) $(COMMAND_LIBS) -ldl -lqb -lcpg -lcorosync_common -lcrypto
 
 ## Translations: po/README.md.
 

@@ -9,8 +9,8 @@
 #include "cli/cluster/corosync_settings.h"
 #include "cli/subcommand.h"
 #include "gauss/settings/conf_file.h"
-#include "keeper/api/backup_state.h"
 #include "lib/why.h"
+#include "protocol/backup_state.h"
 
 #define TIMEOUT_S     60
 #define PORT          15400

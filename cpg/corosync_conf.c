@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "cpg/decide_device_votes.h"
-#include "cpg/link/config.h"
 #include "fencing/tolerance.h"
 #include "lib/byte_order_mark.h"
 #include "lib/text.h"

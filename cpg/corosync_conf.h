@@ -15,6 +15,7 @@ struct tolerance_timers;
 struct why;
 
 #define COROSYNC_CONF_MAX 65536
+#define CONFIG_MODEL      "gateway" /* the model of GaussHA's quorum device */
 
 struct corosync_conf_device {
 	const char *address; /* the gateways, separated by blanks */

@@ -7,7 +7,7 @@
  * new ring. So each node also promises a shorter limit. A node is "covered" at
  * a moment at which it knows that the other node was not preparing to take
  * over. If the limit passes after the last such moment, the node stops its
- * primary and gives up its continuity (qdevice/decide_vote.h). A node is
+ * primary and gives up its continuity (quorumd/decide_vote.h). A node is
  * covered by
  *
  * - a beat that the other keeper has acknowledged, or that Corosync has
@@ -34,7 +34,7 @@ struct lease;
 struct lease_beat;
 struct lease_peer;
 
-/* The observations of this node's quorum device (qdevice/facts.h). */
+/* The observations of this node's quorum device (quorumd/facts.h). */
 struct lease_evidence {
 	/* When the device made them; 0: it has made none. */
 	struct moment at;

@@ -14,7 +14,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "keeper/api/request.h"
 #include "keeper/core/lease/leased_database.h"
 #include "keeper/core/promotion/loss_limit.h"
 #include "keeper/core/promotion/promotion_run.h"
@@ -62,6 +61,7 @@
 #include "keeper/services/store/history.h"
 #include "lib/moment.h"
 #include "lib/wire.h"
+#include "protocol/request.h"
 
 struct database;
 struct keeper;

@@ -21,9 +21,6 @@
 #include <unistd.h>
 
 #include "cpg/corosync_worker.h"
-#include "cpg/link/left_out.h"
-#include "cpg/link/link_worker.h"
-#include "cpg/link/ring_filter.h"
 #include "fencing/fenced_marker.h"
 #include "fencing/watchdog.h"
 #include "fencing/watchdog_survey.h"
@@ -32,8 +29,6 @@
 #include "gauss/markers/last_run.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
-#include "keeper/api/registry.h"
-#include "keeper/api/repairer_file.h"
 #include "keeper/dispatch/host.h"
 #include "keeper/features/access/access_facts.h"
 #include "keeper/features/access/access_persistence.h"
@@ -52,6 +47,11 @@
 #include "lib/privilege.h"
 #include "lib/process.h"
 #include "lib/worker.h"
+#include "links/left_out.h"
+#include "links/link_worker.h"
+#include "links/ring_filter.h"
+#include "protocol/registry.h"
+#include "protocol/repairer_file.h"
 
 /* clang-format off */
 #define KEEPER_IO(X) \

@@ -60,13 +60,14 @@ Source0:        %{name}-%{version}.tar.gz
 BuildRequires:  gcc
 BuildRequires:  make
 BuildRequires:  gettext
-# On RHEL: libqb-devel, libpq-devel, libxml2-devel, json-c-devel, openssl-devel and
+# On RHEL: libqb-devel, libpq-devel, libxml2-devel, json-c-devel, glib2-devel, openssl-devel and
 # corosynclib-devel (in the HighAvailability or CodeReady Builder repository).
 # The packages' names differ between systems, but not what they provide.
 BuildRequires:  pkgconfig(libqb)
 BuildRequires:  pkgconfig(libpq)
 BuildRequires:  pkgconfig(libxml-2.0)
 BuildRequires:  pkgconfig(json-c)
+BuildRequires:  pkgconfig(gio-2.0) >= 2.56
 BuildRequires:  pkgconfig(libcrypto)
 BuildRequires:  pkgconfig(libcpg)
 BuildRequires:  pkgconfig(libquorum) >= 3.1

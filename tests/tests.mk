@@ -35,7 +35,7 @@ $(BUILD)/tests/unit/simulated/cases: $(KEEPERSIM)
 $(BUILD)/tests/unit/simulated/cases: private ALL_LDFLAGS += @tests/simulators/keepersim/system.flags
 $(UNIT): $(call objects,$(wildcard tests/unit/*.c)) $(call archives,$(FOLDERS) $(CLIENTS))
 	$(Q)$(CC) $(ALL_LDFLAGS) $(sort $(filter %.o,$^)) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group -o $@ \
-	    -lxml2 -ljson-c -lpq $(DAEMON_LIBS)
+	    $(COMMAND_LIBS) -lpq $(DAEMON_LIBS)
 
 unit: $(UNIT)
 	@:
@@ -61,7 +61,7 @@ $(BROKEN:=.o): $(BUILD)/broken/%.o: tests/chaos/broken.c
 	$(Q)$(CC) $(ALL_CFLAGS) -DLEFT_OUT=$* -c $< -o $@
 $(BROKEN): %: %.o tests/chaos/broken.flags $(BUILD)/keeper/dispatch/main.o $(SHARED)
 	$(LINK) @tests/chaos/broken.flags $(DAEMON_LIBS)
-$(BUILD)/broken/SILENCE: $(BUILD)/tests/chaos/broken_vote.o $(BUILD)/qdevice/main.o $(SHARED)
+$(BUILD)/broken/SILENCE: $(BUILD)/tests/chaos/broken_vote.o $(BUILD)/quorumd/main.o $(SHARED)
 	@mkdir -p $(@D)
 	$(LINK) -Wl,--wrap=decide_tie_living $(DAEMON_LIBS)
 
@@ -129,11 +129,11 @@ $(BUILD)/leasesim: $(LEASESIM) $(SHARED)
 	$(LINK) -lcrypto
 
 # Whole keepers in virtual time.
-$(BUILD)/keepersim: $(call objects,$(wildcard tests/simulators/keepersim/*.c)) $(call archives,cli agents/opengauss) $(SHARED)
-	$(LINK) $(patsubst %,@tests/simulators/keepersim/%.flags,system seams shortcuts) -lxml2 -ljson-c -ldl $(DAEMON_LIBS)
+$(BUILD)/keepersim: $(call objects,$(wildcard tests/simulators/keepersim/*.c)) $(call archives,cli backup agents/opengauss) $(SHARED)
+	$(LINK) $(patsubst %,@tests/simulators/keepersim/%.flags,system seams shortcuts) $(COMMAND_LIBS) -ldl $(DAEMON_LIBS)
 
 # The same for the quorum device's votes.
-VOTESIM := $(wildcard tests/simulators/votesim/*.c) $(wildcard qdevice/decide_*.c) cpg/decide_device_votes.c lib/moment.c \
+VOTESIM := $(wildcard tests/simulators/votesim/*.c) $(wildcard quorumd/decide_*.c) cpg/decide_device_votes.c lib/moment.c \
     $(addprefix keeper/core/record/,decide_entitled.c decide_view.c record.c rule.c)
 $(BUILD)/votes/%.o: %.c tests/simulators/votesim/bounds.flags
 	@mkdir -p $(@D)
@@ -194,7 +194,7 @@ build-fuzz/all.a: $(FUZZED) build-fuzz/$(BUILD)/finding_rows.o
 	$(Q)rm -f $@ && ar rcs $@ $^
 build-fuzz/fuzz_%: tests/fuzz/fuzz_%.c build-fuzz/all.a
 	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $(LIBRARIES) $< build-fuzz/all.a -o $@ \
-	    -lxml2 -ljson-c $(DAEMON_LIBS)
+	    $(COMMAND_LIBS) $(DAEMON_LIBS)
 fuzzers: $(FUZZ)
 
 ## Everything that make check runs.

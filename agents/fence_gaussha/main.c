@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "agents/fence_gaussha/options.h"
-#include "keeper/api/client.h"
 #include "lib/log.h"
 #include "lib/why.h"
+#include "protocol/client.h"
 
 #define ASK_MS   2000 /* a keeper normally answers within 2 ms */
 #define AGAIN_MS 20

@@ -14,9 +14,9 @@
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/trial_start.h"
 #include "gauss/programs/process.h"
-#include "keeper/api/client.h"
-#include "keeper/api/params.h"
 #include "lib/log.h"
+#include "protocol/client.h"
+#include "protocol/params.h"
 
 /* Percentage of the time left that may be spent waiting for a checkpoint. */
 #define CHECKPOINT_SHARE 15

@@ -21,9 +21,9 @@
 #include "gauss/markers/lone_run.h"
 #include "gauss/monitor_note.h"
 #include "gauss/upgrade.h"
-#include "keeper/api/params.h"
 #include "lib/child.h"
 #include "lib/log.h"
+#include "protocol/params.h"
 
 /* Maximum time from the start of a server's process until it listens. */
 #define LISTENS_MS 2000

@@ -12,8 +12,8 @@
 #include "fencing/fenced_marker.h"
 #include "gauss/programs/failover.h"
 #include "gauss/settings/conf_change.h"
-#include "keeper/api/params.h"
 #include "lib/log.h"
+#include "protocol/params.h"
 
 /* Interval between checks of the instance and requests to the keeper. */
 #define POLL_MS 30

@@ -18,8 +18,8 @@
 #include "gauss/markers/lone_run.h"
 #include "gauss/markers/restore_files.h"
 #include "gauss/programs/gs_ctl.h"
-#include "keeper/api/params.h"
 #include "lib/log.h"
+#include "protocol/params.h"
 
 static bool
 is_up(const struct agent_facts *facts, enum role wanted)

@@ -8,8 +8,8 @@
 #include "agents/opengauss/repairer.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/markers/lone_run.h"
-#include "keeper/api/params.h"
 #include "lib/log.h"
+#include "protocol/params.h"
 
 /*
  * Resets the saved state after a stop. Returns true if the agent has started a

@@ -6,8 +6,8 @@
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/repairer.h"
 #include "agents/opengauss/valid_params.h"
-#include "keeper/api/params.h"
 #include "lib/log.h"
+#include "protocol/params.h"
 
 /*
  * Sends the resource's changed parameters to the keeper. They are not written

@@ -13,8 +13,8 @@
 
 #include <stdbool.h>
 
-#include "keeper/api/request.h"
 #include "lib/why.h"
+#include "protocol/request.h"
 
 /* The facts that copy_facts_observe() collects. */
 struct copy_facts {

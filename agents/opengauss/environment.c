@@ -15,9 +15,9 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/server_environment.h"
-#include "keeper/api/params.h"
 #include "lib/account.h"
 #include "lib/log.h"
+#include "protocol/params.h"
 
 /* Where the server's environment is stored. The directory survives a reboot. */
 #define DIRECTORY "/var/lib/gaussha"

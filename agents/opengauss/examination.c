@@ -11,8 +11,8 @@
 #include "gauss/log/server_log.h"
 #include "gauss/programs/conf_trial.h"
 #include "gauss/settings/requirements.h"
-#include "keeper/api/params.h"
 #include "lib/log.h"
+#include "protocol/params.h"
 
 #define FILES_MS 2000
 #define TRIAL_MS 5000

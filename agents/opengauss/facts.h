@@ -20,8 +20,8 @@
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/process.h"
 #include "gauss/sessions/session.h"
-#include "keeper/api/request.h"
 #include "lib/why.h"
+#include "protocol/request.h"
 
 /* Data that one action leaves for the next on the same node (saved_state.h). */
 struct memory {

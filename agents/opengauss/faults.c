@@ -28,13 +28,13 @@
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/server_environment.h"
 #include "gauss/settings/conf_file.h"
-#include "keeper/api/params.h"
 #include "lib/child.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/run_file.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/params.h"
 
 #define BLOCK_BYTES 512 /* the unit of st_blocks, on any file system */
 #define BYTES_MB    (UINT64_C(1024) * 1024)

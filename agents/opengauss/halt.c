@@ -19,9 +19,9 @@
 #include "gauss/programs/shutdown.h"
 #include "gauss/sessions/drain.h"
 #include "gauss/sessions/session.h"
-#include "keeper/api/params.h"
 #include "lib/log.h"
 #include "lib/moment.h"
+#include "protocol/params.h"
 
 enum end
 decide_end(const struct drain *drain)

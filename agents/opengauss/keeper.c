@@ -11,15 +11,15 @@
 #include "agents/opengauss/zones.h"
 #include "gauss/decide_overwrite.h"
 #include "gauss/settings/replconninfo.h"
-#include "keeper/api/client.h"
-#include "keeper/api/params.h"
-#include "keeper/api/registry.h"
-#include "keeper/api/request.h"
-#include "keeper/api/zones_text.h"
 #include "lib/log.h"
 #include "lib/own_files.h"
 #include "lib/text.h"
 #include "ocf/pacemaker.h"
+#include "protocol/client.h"
+#include "protocol/params.h"
+#include "protocol/registry.h"
+#include "protocol/request.h"
+#include "protocol/zones_text.h"
 
 /* Timeout of a request. The keeper normally replies within two milliseconds. */
 #define KEEPER_MS 2000

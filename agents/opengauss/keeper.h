@@ -13,9 +13,9 @@
 
 #include "gauss/db_state.h"
 #include "gauss/programs/server_start.h"
-#include "keeper/api/client.h"
-#include "keeper/api/request.h"
 #include "lib/moment.h"
+#include "protocol/client.h"
+#include "protocol/request.h"
 
 struct agent_facts;
 struct agent_observer;

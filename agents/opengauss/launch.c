@@ -33,10 +33,10 @@
 #include "gauss/settings/conf_change.h"
 #include "gauss/settings/sync_settings.h"
 #include "gauss/upgrade.h"
-#include "keeper/api/params.h"
 #include "lib/log.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/params.h"
 
 /* Interval between checks of a starting instance. */
 #define POLL_MS          10

@@ -17,12 +17,12 @@
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/server_sockets.h"
 #include "gauss/sessions/session.h"
-#include "keeper/api/params.h"
 #include "lib/account.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/params.h"
 
 /*
  * Finds the user that runs the database. *ret_uid is 0 if the directory's owner

@@ -15,10 +15,10 @@
 #include "gauss/settings/conf_change.h"
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/sync_settings.h"
-#include "keeper/api/params.h"
 #include "lib/log.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
+#include "protocol/params.h"
 
 /* Where the original settings are stored. Not in the data directory, because a
  * build clears that. */

@@ -23,13 +23,13 @@
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
 #include "gauss/settings/primary_settings.h"
-#include "keeper/api/client.h"
-#include "keeper/api/params.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+#include "protocol/client.h"
+#include "protocol/params.h"
 
 /*
  * A node on which the database has never run stores the primary's settings as

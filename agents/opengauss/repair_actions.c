@@ -36,11 +36,11 @@
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/conf_included.h"
 #include "gauss/settings/replconninfo.h"
-#include "keeper/api/params.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+#include "protocol/params.h"
 
 /*
  * Renames this node's files at the locations of the source's tablespaces,

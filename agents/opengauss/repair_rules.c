@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "agents/opengauss/facts.h"
-#include "keeper/api/params.h"
 #include "lib/why.h"
+#include "protocol/params.h"
 
 static bool
 is_up_and_unusable(const struct agent_facts *facts)

@@ -14,13 +14,13 @@
 #include "agents/opengauss/repair_actions.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/markers/lone_run.h"
-#include "keeper/api/params.h"
-#include "keeper/api/repairer_file.h"
 #include "lib/child.h"
 #include "lib/fnv1a.h"
 #include "lib/log.h"
 #include "lib/run_file.h"
 #include "ocf/agent.h"
+#include "protocol/params.h"
+#include "protocol/repairer_file.h"
 
 /*
  * The time limit for one action of the repair (enum repair_action). SIGALRM

@@ -5,9 +5,9 @@
 
 #include "gauss/markers/last_run.h"
 #include "gauss/settings/conf_change.h"
-#include "keeper/api/params.h"
 #include "lib/text.h"
 #include "ocf/agent.h"
+#include "protocol/params.h"
 
 #define FILE_MAX (OPENGAUSS_NPARAMS * CONF_TEXT_ASSIGNMENT_MAX)
 

@@ -6,11 +6,11 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
 #include "agents/opengauss/saved_state.h"
-#include "keeper/api/params.h"
-#include "keeper/api/request.h"
-#include "keeper/api/zones_text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+#include "protocol/params.h"
+#include "protocol/request.h"
+#include "protocol/zones_text.h"
 
 #define ATTRIBUTE "zone"
 #define FRESH_S   60

@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/api/client.h"
 #include "lib/log.h"
 #include "lib/why.h"
 #include "ocf/fence_events.h"
+#include "protocol/client.h"
 
 #define ASK_MS     2000 /* a keeper normally answers within 2 ms */
 #define AGAIN_MS   20

@@ -11,12 +11,12 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "keeper/api/tcp_list.h"
 #include "lib/child.h"
 #include "lib/ip.h"
 #include "lib/own_files.h"
 #include "lib/process.h"
 #include "lib/why.h"
+#include "protocol/tcp_list.h"
 
 int
 background_start(const char *name, unsigned lifetime_s, int *const keep[],

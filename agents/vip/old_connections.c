@@ -9,9 +9,9 @@
 #include "agents/vip/client_reset.h"
 #include "agents/vip/netlink.h"
 #include "agents/vip/observe.h"
-#include "keeper/api/tcp_list.h"
 #include "lib/nlmsg.h"
 #include "lib/sock_diag.h"
+#include "protocol/tcp_list.h"
 
 /*
  * The time between the first two rounds of packets that prompt old clients;

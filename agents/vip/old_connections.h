@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * old_connections.h - ends the connections that clients had to the address's
- * former holder (keeper/api/tcp_list.h).
+ * former holder (protocol/tcp_list.h).
  *
  * A client that waits for a reply sends nothing, so it would never notice that
  * its server is gone. The new holder provokes a packet from it. The reset is

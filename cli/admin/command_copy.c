@@ -12,12 +12,12 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "backup/restore/restore_observe.h"
 #include "cli/admin/copy_list.h"
 #include "cli/arguments.h"
 #include "cli/cluster/cib.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
-#include "cli/restore/restore_observe.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"

@@ -24,14 +24,14 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/tool.h"
-#include "cpg/link/config.h"
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
-#include "keeper/api/client.h"
 #include "lib/phrase.h"
 #include "lib/privilege.h"
 #include "lib/run.h"
 #include "lib/why.h"
+#include "links/config.h"
+#include "protocol/client.h"
 
 /*
  * pcs expects a service corosync-qdevice, so it gets a placeholder.

@@ -27,11 +27,11 @@
 #include "cpg/corosync_conf.h"
 #include "gauss/files/small_file.h"
 #include "gauss/lsn.h"
-#include "keeper/api/params.h"
 #include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+#include "protocol/params.h"
 
 /* Returns a setting of the node in corosync's nodelist, or "" if it is not set.
  */

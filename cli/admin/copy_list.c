@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backup/restore/restore_observe.h"
 #include "cli/cluster/cib.h"
 #include "cli/driver.h"
 #include "cli/remote/remote.h"
-#include "cli/restore/restore_observe.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"

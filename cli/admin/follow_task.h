@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "cli/cluster/keeper_status.h"
-#include "keeper/api/request.h"
+#include "protocol/request.h"
 
 struct why;
 

@@ -20,12 +20,12 @@
 #include "cli/terminal/progress.h"
 #include "cli/tool.h"
 #include "cpg/group.h"
-#include "keeper/api/client.h"
 #include "lib/child.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+#include "protocol/client.h"
 
 /*
  * Limits on the time since the command's last heartbeat. After TAKE_OVER_MS the

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "keeper/api/request.h"
+#include "protocol/request.h"
 
 struct arguments;
 struct selection;

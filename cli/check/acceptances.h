@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "keeper/api/findings.h"
+#include "protocol/findings.h"
 
 #define ACCEPTANCES_MAX 256
 

@@ -12,11 +12,11 @@
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_host.h"
 #include "cli/tool.h"
-#include "keeper/api/params.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+#include "protocol/params.h"
 
 static bool
 add_section(

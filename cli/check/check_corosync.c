@@ -13,15 +13,15 @@
 #include "cli/items.h"
 #include "cli/tool.h"
 #include "cpg/decide_device_votes.h"
-#include "cpg/link/config.h"
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "links/config.h"
 #include "ocf/pacemaker.h"
-#include "qdevice/setting.h"
+#include "quorumd/setting.h"
 
 #define SBD_DEFAULT_S 5
 #define SBD_VARIABLE  "SBD_WATCHDOG_TIMEOUT="

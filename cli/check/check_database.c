@@ -12,7 +12,6 @@
 #include "cli/cluster/keeper_status.h"
 #include "cli/items.h"
 #include "cli/settings/listening.h"
-#include "cpg/link/config.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/no_data.h"
 #include "gauss/instance.h"
@@ -30,6 +29,7 @@
 #include "lib/shell_words.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "links/config.h"
 
 #define ANSWER_MS 5000
 

@@ -4,13 +4,13 @@
 #include <string.h>
 #include <strings.h>
 
-#include "cli/backup/backup_owner.h"
-#include "cli/backup/backup_storage.h"
+#include "backup/backup_owner.h"
+#include "backup/backup_storage.h"
 #include "cli/check/check_facts.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/settings/conf_file.h"
-#include "keeper/api/storage_claim.h"
 #include "lib/shell_words.h"
+#include "protocol/storage_claim.h"
 
 #define ARCHIVE_MS   5000
 #define RESPONSE_MS  10000

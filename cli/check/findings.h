@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "keeper/api/findings.h"
+#include "protocol/findings.h"
 
 struct check_result;
 

@@ -11,10 +11,10 @@
 #include "cli/tool.h"
 #include "gauss/instance.h"
 #include "gauss/markers/last_run.h"
-#include "keeper/api/params.h"
 #include "lib/run.h"
 #include "lib/socket_holder.h"
 #include "lib/why.h"
+#include "protocol/params.h"
 
 /*
  * Converts *tm to seconds since 1970 in this time zone: "Z", "+08:00", or ""

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cli/items.h"
-#include "cpg/link/config.h"
+#include "cpg/corosync_conf.h"
 #include "lib/text.h"
 #include "lib/why.h"
 

@@ -10,10 +10,10 @@
 #include <utmpx.h>
 
 #include "cli/cluster/status_excerpt.h"
-#include "keeper/api/client.h"
-#include "keeper/api/keeper_socket.h"
 #include "lib/account.h"
 #include "lib/why.h"
+#include "protocol/client.h"
+#include "protocol/keeper_socket.h"
 
 #define ANSWER_MS 5000
 

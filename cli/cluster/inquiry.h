@@ -12,7 +12,7 @@
 #include <stddef.h>
 
 #include "cli/cluster/keeper_status.h"
-#include "keeper/api/request.h"
+#include "protocol/request.h"
 
 struct why;
 

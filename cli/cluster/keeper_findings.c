@@ -6,8 +6,8 @@
 
 #include "cli/cluster/status_lookup.h"
 #include "cli/items.h"
-#include "keeper/api/findings.h"
 #include "lib/text.h"
+#include "protocol/findings.h"
 
 /*
  * Converts the keeper's warnings to findings. Keepers before 0.8.0 send a

@@ -32,7 +32,7 @@ struct status_id {
 	int64_t id;
 };
 
-/* keeper/api/findings.h explains the members. */
+/* protocol/findings.h explains the members. */
 struct status_finding {
 	const struct status_finding *next;
 	const char *id, *severity, *node, *sentence, *remedy;

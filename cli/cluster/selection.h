@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 #include "cli/cluster/keeper_status.h"
-#include "keeper/api/request.h"
+#include "protocol/request.h"
 
 struct why;
 

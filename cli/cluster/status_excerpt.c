@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/api/request.h"
+#include "protocol/request.h"
 
 /* The keeper's JSON has no blanks between its values. */
 #define LIST "\"databases\":["

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backup/backup_setup.h"
 #include "cli/arguments.h"
-#include "cli/backup/backup_setup.h"
 #include "cli/cluster/corosync_settings.h"
 #include "cli/cluster/pacemaker_state.h"
 #include "cli/driver.h"

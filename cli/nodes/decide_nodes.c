@@ -11,8 +11,8 @@
 #include "cli/tls/decide_tls.h"
 #include "cpg/decide_device_votes.h"
 #include "gauss/settings/setting_table.h"
-#include "keeper/api/findings.h"
-#include "keeper/api/params.h"
+#include "protocol/findings.h"
+#include "protocol/params.h"
 
 #define NOT_FENCED                                                             \
 	"%s is not fenced yet, and may still run: wait until crm_mon -1 shows it as OFFLINE"

@@ -25,10 +25,10 @@
 #include "cli/tls/tls_files.h"
 #include "cli/tool.h"
 #include "gauss/files/small_file.h"
-#include "keeper/api/findings.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "ocf/pacemaker.h"
+#include "protocol/findings.h"
 
 static void
 parse_element(const xmlNode *element, struct nodes_pacemaker *pacemaker)

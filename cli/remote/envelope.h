@@ -17,9 +17,9 @@
 #define CLI_REMOTE_ENVELOPE_H
 
 #include "cli/cluster/json_table.h"
-#include "keeper/api/remote_command.h"
 #include "lib/json.h"
 #include "lib/why.h"
+#include "protocol/remote_command.h"
 
 #define ENVELOPE_REPLY_MAX ((size_t)2 * 1024 * 1024)
 

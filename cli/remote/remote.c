@@ -12,9 +12,9 @@
 
 #include "cli/terminal/language.h"
 #include "cpg/group.h"
-#include "keeper/api/client.h"
 #include "lib/text.h"
 #include "lib/wire.h"
+#include "protocol/client.h"
 
 #define ANSWER_MS 5000
 /* Extra time for fetching the output, added to the command's own timeout. */

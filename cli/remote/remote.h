@@ -13,8 +13,8 @@
 
 #include "cli/cluster/corosync_settings.h"
 #include "cli/remote/envelope.h"
-#include "keeper/api/part_transfer.h"
-#include "keeper/api/remote_command.h"
+#include "protocol/part_transfer.h"
+#include "protocol/remote_command.h"
 
 #define REMOTE_NAME_MAX  65
 #define REMOTE_INPUT_MAX PART_CODE_PIECE_MAX

@@ -5,26 +5,26 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backup/backup_setup.h"
+#include "backup/restore/restore_last_wal.h"
+#include "backup/restore/restore_nodes.h"
+#include "backup/restore/restore_part.h"
 #include "cli/admin/command_declare.h"
 #include "cli/admin/copy_list.h"
 #include "cli/admin/pooler.h"
 #include "cli/admin/tolerate_node.h"
 #include "cli/admin/unlogged_tables.h"
-#include "cli/backup/backup_setup.h"
 #include "cli/check/check_result.h"
 #include "cli/remote/cluster_lock.h"
 #include "cli/remote/envelope.h"
 #include "cli/remote/unfinished.h"
-#include "cli/restore/restore_last_wal.h"
-#include "cli/restore/restore_nodes.h"
-#include "cli/restore/restore_part.h"
 #include "cli/settings/settings_part.h"
 #include "cli/setup/local_sessions.h"
 #include "cli/setup/peer_watchdog.h"
 #include "cli/terminal/language.h"
 #include "cli/tls/tls_files.h"
 #include "cli/upgrade/upgrade_node.h"
-#include "keeper/api/part_code.h"
+#include "protocol/part_code.h"
 
 /* The only commands that another node may run here.  They run as root. */
 static const struct envelope_command *const commands[] = {

@@ -13,11 +13,11 @@
 #include "cli/terminal/finding_pages.h"
 #include "cli/terminal/output.h"
 #include "cli/tool.h"
-#include "keeper/api/findings.h"
 #include "lib/own_files.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
+#include "protocol/findings.h"
 
 /*
  * The name of the cluster property that records an unfinished command. Its

@@ -21,11 +21,11 @@
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/settings/conf_file.h"
-#include "keeper/api/part_transfer.h"
 #include "lib/child.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/part_transfer.h"
 
 #define DATABASE_MS 30000
 #define POLL_MS     20

@@ -7,8 +7,8 @@
 
 #include "cli/remote/remote.h"
 #include "cli/settings/settings_reply.h"
-#include "keeper/api/request.h"
 #include "ocf/pacemaker.h"
+#include "protocol/request.h"
 
 /* When a node can apply a change: now, when its database starts, or never,
  * because it has no database. */

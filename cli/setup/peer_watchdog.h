@@ -9,7 +9,7 @@
 
 #include "cli/check/check_host.h"
 #include "cli/check/check_watchdog.h"
-#include "keeper/api/findings.h"
+#include "protocol/findings.h"
 
 struct envelope_command;
 

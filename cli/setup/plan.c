@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/api/params.h"
 #include "lib/phrase.h"
 #include "lib/shell_words.h"
+#include "protocol/params.h"
 
 #define PASSWORD "{ od -An -N12 -tx1 /dev/urandom | tr -d ' \\n'; echo Aa@1; }"
 

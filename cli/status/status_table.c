@@ -13,10 +13,10 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/table.h"
 #include "gauss/lsn.h"
-#include "keeper/api/findings.h"
 #include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/findings.h"
 
 #define DEVICE_CONDITION " if the quorum device votes for it"
 

@@ -6,7 +6,7 @@
 
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
-#include "keeper/api/findings.h"
+#include "protocol/findings.h"
 
 #define CHINESE_FULL_STOP "\xe3\x80\x82"
 #define SENTENCE_MAX      512

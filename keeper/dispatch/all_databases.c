@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/dispatch/all_databases.h"
 
-#include "keeper/api/registry.h"
 #include "keeper/dispatch/database_events.h"
 #include "keeper/dispatch/observer_events.h"
 #include "keeper/features/access/access_filter.h"
@@ -13,6 +12,7 @@
 #include "lib/log.h"
 #include "lib/why.h"
 #include "lib/wire.h"
+#include "protocol/registry.h"
 
 static struct database *
 add_database(struct keeper *keeper, const char *name,

@@ -178,7 +178,7 @@ report_verdict(struct keeper *keeper)
 	daemon_on_tally(keeper, &connection->tally.times,
 	    connection->tally.device_votes, connection->last_verdict.ring);
 	/* The quorum device may cast its vote before this partition is allowed
-	 * to use it (keeper/api/qdevice.h), so check that separately. */
+	 * to use it (protocol/qdevice.h), so check that separately. */
 	tally_judge(&connection->tally, &connection->last_verdict,
 	    !connection->tally.is_gateway ||
 		qdevice_state_may_act(

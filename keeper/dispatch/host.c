@@ -8,11 +8,11 @@
 #include <unistd.h>
 
 #include "gauss/instance.h"
-#include "keeper/api/request.h"
 #include "keeper/io.h"
 #include "lib/child.h"
 #include "lib/process.h"
 #include "lib/why.h"
+#include "protocol/request.h"
 
 #define OPEN_MS  1000
 #define REPLY_FD 3

@@ -2,7 +2,6 @@
 #include "keeper/dispatch/messages.h"
 
 #include "cpg/corosync_service.h"
-#include "keeper/api/part_code.h"
 #include "keeper/core/record/databases_view.h"
 #include "keeper/core/view_run.h"
 #include "keeper/dispatch/all_databases.h"
@@ -11,6 +10,7 @@
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_list.h"
 #include "lib/log.h"
+#include "protocol/part_code.h"
 
 /* Detection of keepers that send no messages. */
 

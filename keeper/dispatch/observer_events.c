@@ -9,7 +9,6 @@
 #include "gauss/programs/death.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
-#include "keeper/api/request.h"
 #include "keeper/core/promotion/activity.h"
 #include "keeper/dispatch/database_events.h"
 #include "keeper/keeper.h"
@@ -19,6 +18,7 @@
 #include "lib/moment.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/request.h"
 
 #define OBSERVE_MS 1500 /* deadline of one observation */
 /* Interval of observations while an operation, such as a promotion, is in

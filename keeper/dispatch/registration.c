@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "keeper/api/registry.h"
-#include "keeper/api/request.h"
 #include "keeper/core/promotion/upstream.h"
 #include "keeper/core/region/region_upstream.h"
 #include "keeper/core/sync/decide_build.h"
@@ -28,6 +26,8 @@
 #include "lib/log.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/registry.h"
+#include "protocol/request.h"
 
 #define SHORT_MS 3000
 /* If a standby still runs this long after its agent has announced a stop, the

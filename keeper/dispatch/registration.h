@@ -6,8 +6,8 @@
 #ifndef KEEPER_DISPATCH_REGISTRATION_H
 #define KEEPER_DISPATCH_REGISTRATION_H
 
-#include "keeper/api/request.h"
 #include "lib/moment.h"
+#include "protocol/request.h"
 
 struct database;
 

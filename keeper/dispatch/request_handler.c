@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "gauss/settings/primary_settings.h"
-#include "keeper/api/request.h"
 #include "keeper/core/lease/addresses.h"
 #include "keeper/core/lease/node_lease.h"
 #include "keeper/core/promotion/promotion_status.h"
@@ -38,6 +37,7 @@
 #include "keeper/services/database/database_report.h"
 #include "keeper/services/database/observer.h"
 #include "lib/why.h"
+#include "protocol/request.h"
 
 #define DEADLINE_MAX_MS 600000
 /* The longest time for which a finished promotion is reported as still waiting,

@@ -5,7 +5,7 @@
 
 #include <sys/types.h>
 
-#include "keeper/api/request.h"
+#include "protocol/request.h"
 
 struct keeper;
 

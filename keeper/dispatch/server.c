@@ -14,7 +14,6 @@
 #include <qb/qbipcs.h>
 #include <qb/qbloop.h>
 
-#include "keeper/api/keeper_socket.h"
 #include "lib/account.h"
 #include "lib/log.h"
 #include "lib/loop.h"
@@ -22,6 +21,7 @@
 #include "lib/socket_holder.h"
 #include "lib/why.h"
 #include "lib/worker.h"
+#include "protocol/keeper_socket.h"
 
 /* A descriptor that is polled for libqb, and libqb's callback for it. */
 struct watched {

@@ -12,7 +12,7 @@
 
 #include <sys/types.h>
 
-#include "keeper/api/request.h"
+#include "protocol/request.h"
 
 struct qb_ipcs_poll_handlers;
 struct why;

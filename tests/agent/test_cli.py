@@ -56,7 +56,7 @@ class Words(unittest.TestCase):
     def test_what_the_quorum_device_can_be_told_is_in_its_manual(self):
         manual = read("doc/man/gaussha-quorumd.8").partition(".SH CONFIGURATION")[2]
         paragraphs = re.split(r"^\.TP\n", manual, flags=re.M)
-        rows = re.findall(r'\{ \.name = "([a-z_]+)",(.*?) \},\n', read("qdevice/setting.c"),
+        rows = re.findall(r'\{ \.name = "([a-z_]+)",(.*?) \},\n', read("quorumd/setting.c"),
                           re.S)
         self.assertGreater(len(rows), 8)
         for name, row in rows:

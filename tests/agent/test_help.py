@@ -63,7 +63,7 @@ class Texts(unittest.TestCase):
                          'gaussha: 没有 "stauts" 命令\n您是否要执行：gaussha status\n')
 
     def test_every_finding_is_explained_in_both_languages(self):
-        with open(f"{CHECKOUT}/keeper/api/finding_ids.h", encoding="utf-8") as file:
+        with open(f"{CHECKOUT}/protocol/finding_ids.h", encoding="utf-8") as file:
             kinds = re.findall(r'ROW\(\w+, "(\w+)", (\w+)', file.read())
         self.assertGreater(len(kinds), 200)
         for name, severity in kinds:

@@ -4,7 +4,7 @@
  * the linker puts this before the product's own function, so that no missing
  * node is ever taken to live.  Nothing of this is in the product.
  */
-#include "qdevice/decide_tie.h"
+#include "quorumd/decide_tie.h"
 
 uint32_t __wrap_decide_tie_living(
     const struct vote_facts *facts, const struct vote_report reports[]);

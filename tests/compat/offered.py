@@ -140,7 +140,8 @@ def status(build, samples):
              f"{build.checkout}/tests/compat/words.c", "-o", f"{top}/words",
              "-Wl,--start-group", *archives, "-Wl,--end-group", "-lxml2", "-ljson-c", "-lpq", "-lqb",
              "-lcpg", "-lquorum", "-lvotequorum", "-lcmap", "-lcfg", "-lcorosync_common",
-             "-lcrypto"],
+             "-lcrypto", *subprocess.check_output(["pkg-config", "--cflags", "--libs", "gio-2.0"],
+                                                  text=True).split()],
             check=True)
         # A copy, because a keeper renames a record that is not of the file's database.
         os.mkdir(f"{top}/state")

@@ -14,12 +14,9 @@
 #include <string.h>
 
 #include "agents/opengauss/saved_state.h"
-#include "cpg/link/link_message.h"
-#include "cpg/link/path_probes.h"
 #include "fencing/lease.h"
 #include "gauss/defect.h"
 #include "gauss/markers/untried.h"
-#include "keeper/api/request.h"
 #include "keeper/core/lease/node_lease.h"
 #include "keeper/core/record/pause.h"
 #include "keeper/core/record/region.h"
@@ -30,7 +27,10 @@
 #include "keeper/services/group/message_code.h"
 #include "keeper/services/store/fencings.h"
 #include "keeper/services/store/store.h"
-#include "qdevice/peer_message.h"
+#include "links/link_message.h"
+#include "links/path_probes.h"
+#include "protocol/request.h"
+#include "quorumd/peer_message.h"
 #include "tests/compat/samples_nodes.h"
 #include "tests/compat/samples_texts.h"
 

@@ -9,17 +9,17 @@
 
 #include <sys/socket.h>
 
-#include "cpg/link/link_message.h"
 #include "cpg/silent_keeper.h"
 #include "gauss/settings/primary_settings.h"
-#include "keeper/api/part_code.h"
-#include "keeper/api/remote_command.h"
 #include "keeper/features/access/access_facts.h"
 #include "keeper/features/access/close_order.h"
 #include "keeper/features/access/settings_exchange.h"
 #include "keeper/features/nodes/identity.h"
 #include "keeper/services/store/store.h"
-#include "qdevice/peer_message.h"
+#include "links/link_message.h"
+#include "protocol/part_code.h"
+#include "protocol/remote_command.h"
+#include "quorumd/peer_message.h"
 
 static size_t
 write_close(unsigned char *buf)

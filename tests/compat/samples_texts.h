@@ -21,11 +21,11 @@
 #include "gauss/markers/restore_files.h"
 #include "gauss/settings/conf_change.h"
 #include "gauss/upgrade.h"
-#include "keeper/api/backup_state.h"
 #include "keeper/core/promotion/loss_limit.h"
 #include "keeper/services/group/region_notice.h"
 #include "keeper/services/store/store.h"
 #include "lib/why.h"
+#include "protocol/backup_state.h"
 
 /* Returns a NUL-terminated copy, which the next call overwrites. */
 static char *

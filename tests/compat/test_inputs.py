@@ -185,7 +185,7 @@ class Readers(Case):
         program = f"{self.top}/read-{number(release)}"
         flags = ["-std=gnu11", "-D_GNU_SOURCE", f"-DRELEASE={number(release)}", "-I.",
                  f'-DGAUSSHA_VERSION="{release}"', '-DVIP_PROGRAM="vip"', '-DLOCALE_DIRECTORY="locale"',
-                 *subprocess.check_output(["pkg-config", "--cflags", "libqb", "libpq", "libxml-2.0"],
+                 *subprocess.check_output(["pkg-config", "--cflags", "libqb", "libpq", "libxml-2.0", "gio-2.0"],
                                           text=True).split()]
         if release == TREE:
             root = CHECKOUT
@@ -197,7 +197,8 @@ class Readers(Case):
                            check=True)
             sources = sources_of(root, flags)
         subprocess.run(["cc", *flags, "-ffunction-sections", "-fdata-sections", "-Wl,--gc-sections",
-                        *sources, "-o", program, "-lqb", "-lxml2", "-ljson-c", "-ldl"], cwd=root, check=True)
+                        *sources, "-o", program, "-lqb", "-lxml2", "-ljson-c", "-ldl",
+                        "-lgio-2.0", "-lgobject-2.0", "-lglib-2.0"], cwd=root, check=True)
         return program
 
     def test_every_file_keeps_its_meaning(self):

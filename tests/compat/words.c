@@ -11,13 +11,13 @@
 
 #include "cli/cluster/keeper_status.h"
 #include "cli/status/metrics_text.h"
-#include "keeper/api/backup_state.h"
-#include "keeper/api/findings.h"
 #include "keeper/dispatch/all_databases.h"
 #include "keeper/features/fencing/fencing_history.h"
 #include "keeper/features/pacemaker/node_attributes.h"
 #include "keeper/features/status/status_json.h"
 #include "keeper/services/database/database_list.h"
+#include "protocol/backup_state.h"
+#include "protocol/findings.h"
 #include "tests/unit/lone_keeper.h"
 
 /* A primary with a standby, a metadatabase, and a person's request. */

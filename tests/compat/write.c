@@ -9,8 +9,8 @@
 
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
-#include "keeper/api/registry.h"
 #include "keeper/core/lease/addresses.h"
+#include "protocol/registry.h"
 #include "tests/compat/samples.h"
 #include "tests/unit/lone_keeper.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/link/link_message.h"
+#include "links/link_message.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/api/part_code.h"
+#include "protocol/part_code.h"
 
 #include <stdlib.h>
 

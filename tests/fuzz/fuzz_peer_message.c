@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qdevice/peer_message.h"
+#include "quorumd/peer_message.h"
 
 #include <stdlib.h>
 #include <string.h>

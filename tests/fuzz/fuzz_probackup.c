@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/backup/probackup.h"
+#include "backup/probackup.h"
 #include "gauss/files/backup_label.h"
 #include "gauss/files/mot_files.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cpg/link/path_probes.h"
+#include "links/path_probes.h"
 
 #include <stdlib.h>
 #include <string.h>

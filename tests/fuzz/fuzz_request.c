@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/api/request.h"
+#include "protocol/request.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/backup/backup_tablespaces.h"
-#include "cli/restore/restore_result.h"
-#include "cli/restore/restore_time.h"
+#include "backup/backup_tablespaces.h"
+#include "backup/restore/restore_result.h"
+#include "backup/restore/restore_time.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/wal/wal_cut.h"
 #include "gauss/wal/wal_displaced.h"

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/api/storage_claim.h"
 #include "lib/why.h"
+#include "protocol/storage_claim.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

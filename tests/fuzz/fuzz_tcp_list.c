@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/api/tcp_list.h"
+#include "protocol/tcp_list.h"
 
 #include <stdlib.h>
 
-#include "keeper/api/part_code.h"
 #include "keeper/features/tcp/tcp_transfer.h"
+#include "protocol/part_code.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

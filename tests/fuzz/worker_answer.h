@@ -15,10 +15,10 @@
 #include <unistd.h>
 
 #include "cpg/corosync_worker.h"
-#include "cpg/link/link_worker.h"
 #include "keeper/services/group/message_code.h"
 #include "keeper/services/sql/db_worker.h"
 #include "lib/wire.h"
+#include "links/link_worker.h"
 
 #define WORKER_ANSWER_ID 1
 

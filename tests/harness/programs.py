@@ -5,7 +5,7 @@ import subprocess
 from tests import CHECKOUT
 
 # As BASE in the Makefile.
-ARCHIVES = ("qdevice", "keeper", "cpg", "fencing", "gauss", "ocf", "lib")
+ARCHIVES = ("quorumd", "keeper", "protocol", "links", "cpg", "fencing", "gauss", "ocf", "lib")
 
 
 def succeeds(*command):

@@ -9,7 +9,7 @@ wrong=$(
 		[ -f "$page" ] || continue
 		# A path is what stands in back-ticks and has a slash and a folder in front.
 		grep -on '`[A-Za-z0-9_./-]*`' "$page" | tr -d '`' |
-		grep -E ':(lib|ocf|gauss|cpg|qdevice|keeper|agents|fencing|cli|tests|packaging|doc|\.ci)/' |
+		grep -E ':(lib|ocf|gauss|cpg|links|protocol|quorumd|backup|keeper|agents|fencing|cli|tests|packaging|doc|\.ci)/' |
 		while IFS=: read -r line path; do
 			[ -e "$path" ] || echo "$page:$line: there is no $path"
 		done

@@ -5,7 +5,7 @@
 # usage: tests/lint/oldest.sh BUILD
 set -u
 glibc=2.28
-flags=$(pkg-config --cflags libqb libpq)
+flags=$(pkg-config --cflags libqb libpq gio-2.0)
 
 work=$(mktemp -d)
 trap 'rm -r "$work"' EXIT
@@ -20,7 +20,7 @@ trap 'rm -r "$work"' EXIT
 
 too_new=$(
 	git grep -lE '^#include <(corosync|json-c|libpq|qb|sys/syscall)' -- \
-		lib ocf gauss fencing cpg qdevice keeper agents cli packaging |
+		lib ocf gauss fencing cpg links protocol quorumd keeper agents cli backup packaging |
 	grep '\.c$' |
 	xargs -P2 -n8 cc -fsyntax-only -std=gnu11 -D_GNU_SOURCE -DGAUSSHA_VERSION='""' \
 		-I. $flags -include "$work/oldest.h" 2>&1 |

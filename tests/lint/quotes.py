@@ -15,7 +15,8 @@ import re
 import subprocess
 import sys
 
-FOLDERS = ("lib", "ocf", "gauss", "cpg", "qdevice", "keeper", "agents", "fencing", "cli")
+FOLDERS = ("lib", "ocf", "gauss", "cpg", "links", "protocol", "quorumd", "keeper", "agents", "fencing",
+           "cli", "backup")
 STRING = re.compile(r'"(?:[^"\\\n]|\\.)*"(?:\s*"(?:[^"\\\n]|\\.)*")*')
 PIECE = re.compile(r'"((?:[^"\\\n]|\\.)*)"')
 CONVERSION = re.compile(r"%[-+ #0]*(?:\d+|\*)?(?:\.(?:\d+|\*))?(?:hh|h|ll|l|z|j|t)?[a-zA-Z]")

@@ -3,7 +3,8 @@
 # Functions over 80 lines and sources over 900: names them.
 set -u
 
-folders='lib ocf gauss fencing cpg qdevice keeper agents cli packaging tests/writer tests/lab tests/double'
+folders='lib ocf gauss fencing cpg links protocol quorumd keeper agents cli backup packaging
+    tests/writer tests/lab tests/double'
 sources() {
 	find $folders -name "$1" 2>/dev/null
 }

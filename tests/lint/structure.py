@@ -18,14 +18,16 @@ MAY_INCLUDE = {
     "gauss/": "lib/ ocf/",
     "fencing/": "lib/",
     "cpg/": BASE,
-    "keeper/api/": f"{BASE} cpg/",
-    "qdevice/": f"{BASE} cpg/ keeper/api/",
-    "keeper/core/": f"{BASE} cpg/ keeper/api/ keeper/services/ keeper/keeper.h keeper/database.h",
-    "keeper/": f"{BASE} cpg/",
-    "agents/opengauss/": f"{BASE} keeper/api/",
-    "agents/vip/": f"{BASE} keeper/api/",
-    "agents/fence_gaussha/": f"{BASE} keeper/api/",
-    "cli/": f"{BASE} cpg/ keeper/api/ qdevice/",
+    "links/": f"{BASE} cpg/",
+    "protocol/": f"{BASE} cpg/",
+    "quorumd/": f"{BASE} cpg/ links/ protocol/",
+    "keeper/core/": f"{BASE} cpg/ links/ protocol/ keeper/services/ keeper/keeper.h keeper/database.h",
+    "keeper/": f"{BASE} cpg/ links/ protocol/",
+    "agents/opengauss/": f"{BASE} protocol/",
+    "agents/vip/": f"{BASE} protocol/",
+    "agents/fence_gaussha/": f"{BASE} protocol/",
+    "cli/": f"{BASE} cpg/ links/ protocol/ quorumd/ backup/",
+    "backup/": f"{BASE} cpg/ protocol/ cli/",
 }
 
 # The only files that may include a foreign header.
@@ -35,13 +37,13 @@ LIBRARY_USERS = {
     "json-c/": "cli/cluster/json_table.c cli/setup/pcsd.c",
     "qb/qblog.h": "lib/log.c",
     "corosync/cpg.h": "cpg/group.c",
-    "corosync/votequorum.h": "cpg/votes.c qdevice/device.c",
+    "corosync/votequorum.h": "cpg/votes.c quorumd/device.c",
     "corosync/cmap.h": "cpg/corosync_map.h",
-    "corosync/cfg.h": "cpg/link/cmap_config.c",
+    "corosync/cfg.h": "links/cmap_config.c",
     "corosync/quorum.h": "cpg/membership.c",
     "linux/rtnetlink.h": "agents/vip/netlink.c",
     "linux/inet_diag.h": "lib/sock_diag.c",
-    "linux/if_packet.h": "agents/vip/packet.c qdevice/ether.c",
+    "linux/if_packet.h": "agents/vip/packet.c quorumd/ether.c",
     "linux/filter.h": "agents/vip/packet.c",
     "linux/watchdog.h": "fencing/watchdog.c",
     "openssl/": "lib/sha256.c lib/certificate.c cli/tls/authority.c",
@@ -192,7 +194,7 @@ def check_words():
     tests = [str(path) for pattern in ("*.[ch]", "*.py") for path in pathlib.Path("tests").rglob(pattern)]
     for source in sources("*.[ch]") + sorted(tests):
         names = set(re.findall(r"\w+", f"{source} {without_texts(source)}"))
-        if source.startswith(("cli/", "tests/unit/cli/")):
+        if source.startswith(("cli/", "backup/", "tests/unit/cli/", "tests/unit/backup/")):
             names.discard(RELEASED_KEY)
         for name in sorted(filter(RETIRED_WORD.search, names)):
             yield f"{source}: {name} has a retired word; use a term of {ARCHITECTURE}"
@@ -291,14 +293,14 @@ def check_boundary():
 def keeper_folders():
     """The folders of architecture.md's table, each of which may call only earlier ones."""
     table = ARCHITECTURE.read_text(encoding="utf-8").partition("| `keeper/dispatch/` |")[2]
-    return ["keeper/api", *re.findall(r"^\| `(keeper/\S+)/` \|", table, re.MULTILINE)]
+    return re.findall(r"^\| `(keeper/\S+)/` \|", table, re.MULTILINE)
 
 
 def check_layers():
     """Calls lead only downwards, so the core calls nothing above it and no cycle spans two
     folders.  Taking the address of a function counts as a call."""
     folders = keeper_folders()
-    layers = [LAYERS.index(folder.split("/")[1]) for folder in folders[1:]]
+    layers = [LAYERS.index(folder.split("/")[1]) for folder in folders]
     if layers != sorted(layers):
         yield f"{ARCHITECTURE}: the keeper's folders are not in the order {', '.join(LAYERS)}"
     ranks = {}
@@ -335,7 +337,7 @@ def check_state():
     flags = [f'-D{name}=""' for name in re.findall(r"-D(\w+)='", makefile)]
     flags += subprocess.check_output(["pkg-config", "--cflags", "libqb", "libpq"], text=True).split()
     outside = [source for source in sources("*.c") if source.startswith("keeper/")
-               and not source.startswith(("keeper/core/", "keeper/api/"))]
+               and not source.startswith("keeper/core/")]
     compiled = subprocess.run(["cc", "-std=gnu11", "-fsyntax-only", "-Werror", "-I.", "-D_GNU_SOURCE",
                                "-DCORE_STATE=const", *flags, *outside],
                               capture_output=True, text=True, check=False)

@@ -17,7 +17,7 @@ checks=$checks,-clang-analyzer-valist.Uninitialized
 checks=$checks,-clang-analyzer-security.insecureAPI.DeprecatedOrUnsafeBufferHandling
 checks=$checks,-clang-analyzer-security.insecureAPI.strcpy
 
-flags=$(pkg-config --cflags libqb libpq libxml-2.0)
+flags=$(pkg-config --cflags libqb libpq libxml-2.0 gio-2.0 | sed "s,-I,-isystem ,g")
 printf '%s\n' "$@" |
 xargs -P 2 -n 1 sh -c '
 	checks=$1 flags=$2

@@ -395,6 +395,8 @@ class Sources(unittest.TestCase):
         for name in linked:
             module, package = {"xml2": ("libxml-2.0", "libxml2-dev"),
                                "json-c": ("json-c", "libjson-c-dev"),
+                               **dict.fromkeys(("gio-2.0", "gobject-2.0", "glib-2.0"),
+                                               ("gio-2.0", "libglib2.0-dev")),
                                "crypto": ("libcrypto", "libssl-dev"),
                                "corosync_common": ("libcpg", "libcorosync-common-dev")}.get(
                                    name, (f"lib{name}", f"lib{name}-dev"))

@@ -6,7 +6,6 @@
 
 #include "fencing/lease.h"
 #include "gauss/files/small_file.h"
-#include "keeper/api/registry.h"
 #include "keeper/core/lease/addresses.h"
 #include "keeper/core/lease/node_watchdog.h"
 #include "keeper/core/record/databases_view.h"
@@ -15,6 +14,7 @@
 #include "lib/loop.h"
 #include "lib/own_files.h"
 #include "lib/wire.h"
+#include "protocol/registry.h"
 
 size_t
 lease_code_put(unsigned char *buf, size_t size, const struct lease_beat *beat)

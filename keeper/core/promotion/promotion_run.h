@@ -11,13 +11,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "keeper/api/request.h"
 #include "keeper/core/promotion/decide_loss.h"
 #include "keeper/core/promotion/promotion.h"
 #include "keeper/core/record/view.h"
 #include "keeper/core/sync/first_commit.h"
 #include "keeper/services/store/history.h"
 #include "lib/moment.h"
+#include "protocol/request.h"
 
 struct database;
 struct message_call;

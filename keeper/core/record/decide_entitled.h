@@ -8,7 +8,7 @@
  * and no assumption about the network or the clocks is needed. That is the half
  * without the primary if the record's rules let it take over, and otherwise the
  * half with the primary. The quorum device applies the result
- * (qdevice/decide_vote.h).
+ * (quorumd/decide_vote.h).
  *
  * Pure.
  */

@@ -11,15 +11,15 @@
 #include <stddef.h>
 #include <sys/types.h>
 
-#include "cpg/link/config.h"
 #include "gauss/settings/regions.h"
 #include "gauss/settings/replication_access.h"
 #include "gauss/survey.h"
-#include "keeper/api/request.h"
 #include "keeper/services/database/database_list.h"
 #include "keeper/services/group/report.h"
 #include "lib/account.h"
 #include "lib/wire.h"
+#include "links/config.h"
+#include "protocol/request.h"
 
 struct access_facts;
 struct access_needs;

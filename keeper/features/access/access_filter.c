@@ -4,8 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/link/cmap_config.h"
-#include "cpg/link/ring_filter.h"
 #include "gauss/programs/server_sockets.h"
 #include "keeper/core/record/pause.h"
 #include "keeper/database.h"
@@ -24,6 +22,8 @@
 #include "lib/background_task.h"
 #include "lib/log.h"
 #include "lib/text.h"
+#include "links/cmap_config.h"
+#include "links/ring_filter.h"
 
 /*
  * A plan has the facts for the next rules of the packet filter.

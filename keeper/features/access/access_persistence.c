@@ -16,12 +16,12 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/link/ring_filter.h"
 #include "keeper/features/access/access_facts.h"
 #include "keeper/features/access/access_rules.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
 #include "lib/why.h"
+#include "links/ring_filter.h"
 
 /*
  * How long to retry. A host that boots is busy, and each attempt times out

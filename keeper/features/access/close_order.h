@@ -13,9 +13,9 @@
 
 #include "gauss/settings/regions.h"
 #include "gauss/settings/replication_access.h"
-#include "keeper/api/request.h"
 #include "lib/account.h"
 #include "lib/moment.h"
+#include "protocol/request.h"
 
 struct database;
 struct keeper;

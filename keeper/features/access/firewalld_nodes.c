@@ -6,7 +6,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cpg/link/cmap_config.h"
 #include "gauss/files/small_file.h"
 #include "keeper/features/access/peer_host.h"
 #include "keeper/keeper.h"
@@ -17,6 +16,7 @@
 #include "lib/process.h"
 #include "lib/run.h"
 #include "lib/why.h"
+#include "links/cmap_config.h"
 
 /* The sets are also updated at this interval, because a new Corosync link does
  * not change connection_nodelist_hash(). */

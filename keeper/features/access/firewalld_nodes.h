@@ -9,10 +9,10 @@
 
 #include <stdbool.h>
 
-#include "cpg/link/config.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
 #include "lib/why.h"
+#include "links/config.h"
 
 struct keeper;
 

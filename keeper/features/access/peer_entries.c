@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/link/cmap_config.h"
 #include "gauss/settings/readdress.h"
 #include "keeper/core/promotion/activity.h"
 #include "keeper/core/region/region_state.h"
@@ -22,6 +21,7 @@
 #include "lib/log.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "links/cmap_config.h"
 
 /* Corosync's configuration is read only after its list of nodes has been
  * unchanged for this long, because the nodes reload it one after the other. */

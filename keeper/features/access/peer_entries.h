@@ -12,12 +12,12 @@
 
 #include <stdbool.h>
 
-#include "cpg/link/config.h"
 #include "keeper/features/access/peer_host.h"
 #include "keeper/services/database/database_list.h"
 #include "keeper/services/store/store.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
+#include "links/config.h"
 
 struct database;
 struct keeper;

@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-#include "cpg/link/config.h"
+#include "links/config.h"
 
 #define PEER_HOST_MAX 64
 

@@ -14,10 +14,10 @@
 
 #include "gauss/settings/regions.h"
 #include "gauss/settings/replication_access.h"
-#include "keeper/api/request.h"
 #include "keeper/services/database/database_list.h"
 #include "lib/wire.h"
 #include "ocf/pacemaker.h"
+#include "protocol/request.h"
 
 struct xpath_document;
 

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/api/request.h"
 #include "keeper/core/lease/addresses.h"
 #include "keeper/core/lease/node_lease.h"
 #include "keeper/database.h"
@@ -12,6 +11,7 @@
 #include "keeper/services/group/connection.h"
 #include "lib/text.h"
 #include "lib/wire.h"
+#include "protocol/request.h"
 
 size_t
 address_conflict_code_put(unsigned char *buf, size_t size,

@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/api/qdevice.h"
 #include "keeper/core/promotion/activity.h"
 #include "keeper/keeper.h"
 #include "keeper/services/group/connection.h"
@@ -18,6 +17,7 @@
 #include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/fence_events.h"
+#include "protocol/qdevice.h"
 
 void
 fencing_history_init(struct keeper *keeper)

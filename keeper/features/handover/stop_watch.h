@@ -12,9 +12,9 @@
 
 #include <sys/types.h>
 
-#include "keeper/api/request.h"
 #include "keeper/core/record/record.h"
 #include "keeper/features/handover/decide_stop.h"
+#include "protocol/request.h"
 
 struct database;
 struct report;

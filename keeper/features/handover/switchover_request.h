@@ -10,10 +10,10 @@
 #include <stdint.h>
 
 #include "gauss/defect.h"
-#include "keeper/api/request.h"
 #include "keeper/core/promotion/decide_promotion.h"
 #include "lib/moment.h"
 #include "lib/why.h"
+#include "protocol/request.h"
 
 struct database;
 

@@ -7,8 +7,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "keeper/api/part_transfer.h"
-#include "keeper/api/remote_command.h"
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_list.h"
 #include "keeper/services/group/connection.h"
@@ -18,6 +16,8 @@
 #include "lib/run.h"
 #include "lib/wire.h"
 #include "lib/worker.h"
+#include "protocol/part_transfer.h"
+#include "protocol/remote_command.h"
 
 /*
  * How long the child waits for the client's input, and then for the client to

@@ -9,9 +9,9 @@
 
 #include <stdbool.h>
 
-#include "keeper/api/qdevice.h"
 #include "keeper/features/pacemaker/pacemaker_worker.h"
 #include "lib/moment.h"
+#include "protocol/qdevice.h"
 
 struct database;
 struct keeper;

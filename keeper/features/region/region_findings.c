@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/region/region_findings.h"
 
-#include "keeper/api/findings.h"
 #include "keeper/core/region/region_state.h"
 #include "keeper/database.h"
+#include "protocol/findings.h"
 
 #define LAG_WARNING_MS 60000
 #define WAL_WARNING_MB 64

@@ -6,9 +6,9 @@
 #ifndef KEEPER_FEATURES_REGION_REGION_REBUILD_H
 #define KEEPER_FEATURES_REGION_REGION_REBUILD_H
 
-#include "keeper/api/request.h"
 #include "keeper/core/promotion/decide_refusal.h"
 #include "lib/moment.h"
+#include "protocol/request.h"
 
 struct database;
 

@@ -12,9 +12,9 @@
 #ifndef KEEPER_FEATURES_REGION_REGION_RUN_H
 #define KEEPER_FEATURES_REGION_REGION_RUN_H
 
-#include "keeper/api/request.h"
 #include "lib/moment.h"
 #include "lib/why.h"
+#include "protocol/request.h"
 
 struct database;
 

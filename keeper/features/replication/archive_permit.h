@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * archive_permit.h - writes the permit by which this node may archive WAL, and
- * on the primary maintains the claim to the archive. keeper/api/storage_claim.h
+ * on the primary maintains the claim to the archive. protocol/storage_claim.h
  * describes both.
  */
 #ifndef KEEPER_FEATURES_REPLICATION_ARCHIVE_PERMIT_H
 #define KEEPER_FEATURES_REPLICATION_ARCHIVE_PERMIT_H
 
-#include "keeper/api/storage_claim.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
 #include "lib/why.h"
+#include "protocol/storage_claim.h"
 
 struct database;
 

@@ -14,8 +14,8 @@
 #include <stdint.h>
 
 #include "gauss/defect.h"
-#include "keeper/api/request.h"
 #include "lib/moment.h"
+#include "protocol/request.h"
 
 struct answer_surroundings;
 struct database;

@@ -4,11 +4,11 @@
 #include <inttypes.h>
 #include <sys/param.h>
 
-#include "keeper/api/findings.h"
 #include "keeper/database.h"
 #include "keeper/features/cib/snapshot.h"
 #include "keeper/keeper.h"
 #include "lib/json.h"
+#include "protocol/findings.h"
 
 #define HOUR_S 3600
 /*

@@ -5,8 +5,8 @@
 #ifndef KEEPER_FEATURES_STATUS_BACKUP_FINDINGS_H
 #define KEEPER_FEATURES_STATUS_BACKUP_FINDINGS_H
 
-#include "keeper/api/backup_state.h"
 #include "lib/moment.h"
+#include "protocol/backup_state.h"
 
 struct database;
 struct findings;

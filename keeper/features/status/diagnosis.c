@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "gauss/decide_overwrite.h"
-#include "keeper/api/findings.h"
 #include "keeper/core/promotion/promotion_facts.h"
 #include "keeper/core/region/region_state.h"
 #include "keeper/core/sync/syncrep.h"
@@ -26,6 +25,7 @@
 #include "keeper/services/database/links.h"
 #include "keeper/services/group/peers.h"
 #include "keeper/services/group/report.h"
+#include "protocol/findings.h"
 
 static const char *
 own_name(const struct database *database)

@@ -7,7 +7,7 @@
 #ifndef KEEPER_FEATURES_STATUS_FINDINGS_JSON_H
 #define KEEPER_FEATURES_STATUS_FINDINGS_JSON_H
 
-#include "keeper/api/findings.h"
+#include "protocol/findings.h"
 
 struct json;
 

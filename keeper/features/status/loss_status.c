@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/status/loss_status.h"
 
-#include "keeper/api/findings.h"
 #include "keeper/core/promotion/loss_limit.h"
 #include "keeper/database.h"
 #include "keeper/features/handover/decide_forecast.h"
 #include "lib/json.h"
+#include "protocol/findings.h"
 
 /* Returns the facts for predicting a failover that may lose up to
  * max_lag_bytes, valid until the next call. A running primary is assumed to be

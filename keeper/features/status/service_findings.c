@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/status/service_findings.h"
 
-#include "keeper/api/findings.h"
 #include "keeper/database.h"
 #include "keeper/features/replication/port_watch.h"
 #include "keeper/services/group/peers.h"
 #include "keeper/services/group/port_results.h"
 #include "keeper/services/group/report.h"
+#include "protocol/findings.h"
 
 /* Lists the nodes whose probe of the target's port had this result. Returns
  * false if there are none. */

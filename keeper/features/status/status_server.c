@@ -9,12 +9,12 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "keeper/api/keeper_socket.h"
-#include "keeper/api/request.h"
 #include "keeper/features/status/status_json.h"
 #include "lib/account.h"
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "protocol/keeper_socket.h"
+#include "protocol/request.h"
 
 /*
  * At most this many clients are answered at once, and the next ones wait for

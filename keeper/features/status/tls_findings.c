@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/status/tls_findings.h"
 
-#include "keeper/api/findings.h"
 #include "keeper/database.h"
 #include "keeper/services/group/peers.h"
 #include "keeper/services/group/report.h"
 #include "lib/text.h"
+#include "protocol/findings.h"
 
 static void
 find_tls_off(const struct database *database, struct moment now,

@@ -6,11 +6,11 @@
 
 #include "gauss/programs/owner_process.h"
 #include "gauss/sessions/lost_files.h"
-#include "keeper/api/findings.h"
 #include "keeper/core/region/region_state.h"
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_report.h"
 #include "lib/text.h"
+#include "protocol/findings.h"
 
 #define EXAMINE_MS 300000
 /* The pause between two examinations is PAUSE_FACTOR times the duration of the

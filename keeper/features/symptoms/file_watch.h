@@ -11,10 +11,10 @@
 #ifndef KEEPER_FEATURES_SYMPTOMS_FILE_WATCH_H
 #define KEEPER_FEATURES_SYMPTOMS_FILE_WATCH_H
 
-#include "keeper/api/request.h"
 #include "keeper/services/group/report.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
+#include "protocol/request.h"
 
 struct database;
 struct findings;

@@ -5,10 +5,10 @@
 #include <stdio.h>
 
 #include "gauss/decide_overwrite.h"
-#include "keeper/api/findings.h"
 #include "keeper/keeper.h"
 #include "keeper/services/group/port_results.h"
 #include "lib/text.h"
+#include "protocol/findings.h"
 
 struct duration {
 	char text[80];

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "keeper/api/part_code.h"
+#include "protocol/part_code.h"
 
 size_t
 tcp_transfer_put(struct tcp_transfer *transfer, unsigned char *buf, size_t size)

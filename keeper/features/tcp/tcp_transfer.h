@@ -6,7 +6,7 @@
 #ifndef KEEPER_FEATURES_TCP_TCP_TRANSFER_H
 #define KEEPER_FEATURES_TCP_TCP_TRANSFER_H
 
-#include "keeper/api/tcp_list.h"
+#include "protocol/tcp_list.h"
 
 /*
  * The size of a piece. It is small, because a keeper's message may have to wait

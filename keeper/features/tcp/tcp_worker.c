@@ -10,13 +10,13 @@
 
 #include "cpg/group.h"
 #include "cpg/partition.h"
-#include "keeper/api/part_code.h"
 #include "keeper/core/lease/addresses.h"
 #include "keeper/features/tcp/tcp_transfer.h"
 #include "lib/own_files.h"
 #include "lib/privilege.h"
 #include "lib/sock_diag.h"
 #include "lib/worker.h"
+#include "protocol/part_code.h"
 
 #define GROUP "gaussha-tcp"
 /* Interval of the scans for connections. All nodes must know of a new

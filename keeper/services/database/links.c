@@ -3,14 +3,14 @@
 
 #include <string.h>
 
-#include "cpg/link/left_out.h"
-#include "cpg/link/link_worker.h"
-#include "cpg/link/ring_filter.h"
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_list.h"
 #include "keeper/services/group/report.h"
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "links/left_out.h"
+#include "links/link_worker.h"
+#include "links/ring_filter.h"
 
 static void
 fill_order(struct keeper *keeper, const struct electors *electors,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * links.h - the keeper's side of the process that watches the links between the
- * nodes (cpg/link/link_worker.h).
+ * nodes (links/link_worker.h).
  *
  * That process reports broken links, and whether the cluster continues without
  * this node. It also sends lease requests directly to the other nodes while
@@ -12,9 +12,9 @@
 
 #include <stdbool.h>
 
-#include "cpg/link/link_worker.h"
 #include "fencing/lease.h"
 #include "lib/privilege.h"
+#include "links/link_worker.h"
 
 struct electors;
 struct keeper;

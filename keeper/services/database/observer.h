@@ -10,12 +10,12 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "keeper/api/request.h"
 #include "keeper/dispatch/host.h"
 #include "keeper/services/sql/db_worker.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
 #include "ocf/status.h"
+#include "protocol/request.h"
 
 struct database;
 struct observer;

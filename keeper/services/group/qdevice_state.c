@@ -251,7 +251,7 @@ qdevice_state_fill_status(const struct qdevice_state *qdevice_state,
 
 /*
  * The quorum device stops treating this node's record as up to date
- * ("continuity", qdevice/decide_vote.h) when echo->received_ms reaches
+ * ("continuity", quorumd/decide_vote.h) when echo->received_ms reaches
  * status->lease_ms. Raises received_ms so that this happens within left_ms.
  */
 static void

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qdevice_state.h - the keeper's side of keeper/api/qdevice.h: collects what
+ * qdevice_state.h - the keeper's side of protocol/qdevice.h: collects what
  * the quorum device needs to know about this node, and keeps the device's last
  * vote.
  *
@@ -14,12 +14,12 @@
 #define KEEPER_SERVICES_GROUP_QDEVICE_STATE_H
 
 #include "fencing/lease_pair.h"
-#include "keeper/api/qdevice.h"
-#include "keeper/api/request.h"
 #include "keeper/core/record/decide_view.h"
 #include "keeper/core/record/view.h"
 #include "keeper/services/group/reach.h"
 #include "lib/moment.h"
+#include "protocol/qdevice.h"
+#include "protocol/request.h"
 
 struct keeper;
 struct why;

@@ -3,7 +3,7 @@
 
 #include "keeper/features/handover/decide_stop.h"
 
-#include "keeper/api/request.h"
+#include "protocol/request.h"
 
 bool
 report_is_primary(const struct report *report)

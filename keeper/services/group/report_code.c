@@ -2,11 +2,11 @@
 #include "keeper/services/group/report_code.h"
 
 #include "gauss/lsn.h"
-#include "keeper/api/request.h"
 #include "keeper/services/group/report.h"
 #include "lib/field.h"
 #include "lib/json.h"
 #include "lib/wire.h"
+#include "protocol/request.h"
 
 void
 report_code_print_position(struct json *json, const char *name, struct lsn lsn)

@@ -15,7 +15,7 @@ pytestmark = pytest.mark.rotating
 
 SILENT_S = 1
 ABSENT_MS = 8000    # longer than a lease
-SERVED_MS = 11000   # more than LONGER_S in cpg/link/decide_left_out.c
+SERVED_MS = 11000   # more than LONGER_S in links/decide_left_out.c
 
 
 class WithoutDevice(PairStage):

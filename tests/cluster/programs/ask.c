@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/api/client.h"
+#include "protocol/client.h"
 
 static const struct {
 	const char *word;

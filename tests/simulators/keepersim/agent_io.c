@@ -3,8 +3,8 @@
  * does to them. */
 #include <string.h>
 
-#include "keeper/api/zones_text.h"
 #include "lib/node_set.h"
+#include "protocol/zones_text.h"
 #include "tests/simulators/keepersim/agent.h"
 
 #define LATE_MS 2000

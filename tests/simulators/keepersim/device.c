@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * device.c - the process of the quorum device.  It runs qdevice/ from
+ * device.c - the process of the quorum device.  It runs quorumd/ from
  * quorumd_start() on.  Its event loop and its two workers are modelled.
  */
 #include <string.h>
 
-#include "qdevice/decide_device.h"
-#include "qdevice/worker_starter.h"
+#include "quorumd/decide_device.h"
+#include "quorumd/worker_starter.h"
 #include "tests/simulators/keepersim/world.h"
 
 #define ASK_MS 1000 /* for a keeper that hangs */

@@ -5,9 +5,9 @@
  */
 #include <string.h>
 
-#include "keeper/api/findings.h"
 #include "keeper/features/status/diagnosis.h"
 #include "lib/node_set.h"
+#include "protocol/findings.h"
 #include "tests/simulators/keepersim/world.h"
 
 #define LOOK_MS 500

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * links.c - the keeper's link worker.  It runs cpg/link/link_watch.c, which
+ * links.c - the keeper's link worker.  It runs links/link_watch.c, which
  * carries the direct messages and shuts out removed nodes.  Its main loop and
  * its privileged child are modelled.
  */

@@ -12,9 +12,9 @@
 #include <stdint.h>
 
 #include "agents/opengauss/facts.h"
-#include "keeper/api/findings.h"
 #include "keeper/keeper.h"
-#include "qdevice/quorumd.h"
+#include "protocol/findings.h"
+#include "quorumd/quorumd.h"
 
 #define SIM_NODES_MAX   6
 #define SIM_SERVERS_MAX 12 /* with those that join or have left */

@@ -12,7 +12,7 @@
 
 #include "fencing/lease.h"
 #include "keeper/services/group/qdevice_state.h"
-#include "qdevice/facts.h"
+#include "quorumd/facts.h"
 
 #define NODES_MAX 5
 #define STEP_MS   20 /* also the delay of every message */

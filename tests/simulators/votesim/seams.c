@@ -3,7 +3,7 @@
 
 #include "keeper/core/record/decide_entitled.h"
 #include "lib/node_set.h"
-#include "qdevice/decide_tie.h"
+#include "quorumd/decide_tie.h"
 
 enum seam seam_left_out;
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "keeper/core/record/decide_entitled.h"
-#include "qdevice/decide_tie.h"
+#include "quorumd/decide_tie.h"
 
 #define BIT(i) (UINT32_C(1) << (i))
 
@@ -98,7 +98,7 @@ see_pause(const struct world *world, struct node *node)
 		node->measured.paused = node->measured.doubted = all(world);
 }
 
-/* The model of qdevice/declaration.c, which the whole keepers run. */
+/* The model of quorumd/declaration.c, which the whole keepers run. */
 static void
 measure(struct world *world, unsigned i, unsigned j)
 {

@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "qdevice/decide_device.h"
+#include "quorumd/decide_device.h"
 
 #define NODES_MAX  VOTE_NODES_MAX
 #define TICK_MS    2000

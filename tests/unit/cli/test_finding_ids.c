@@ -2,7 +2,7 @@
 /*
  * Walks over all ids of findings, and looks for each in every view and page.
  */
-#include "keeper/api/findings.h"
+#include "protocol/findings.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -7,9 +7,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "backup/restore/decide_restore.h"
 #include "cli/check/check_facts.h"
 #include "cli/remote/unfinished.h"
-#include "cli/restore/decide_restore.h"
 #include "cli/setup/decide_adopt.h"
 #include "cli/setup/decide_create.h"
 #include "lib/run.h"

@@ -8,8 +8,8 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 
-#include "cli/backup/backup_storage.h"
-#include "cli/restore/restore_unpack.h"
+#include "backup/backup_storage.h"
+#include "backup/restore/restore_unpack.h"
 #include "gauss/owner.h"
 #include "gauss/wal/wal_files.h"
 #include "lib/why.h"

@@ -9,13 +9,13 @@
 #include <unistd.h>
 
 #include "cpg/group.h"
-#include "cpg/link/cmap_config.h"
-#include "cpg/link/ring_state.h"
 #include "cpg/membership.h"
 #include "cpg/votes.h"
 #include "lib/run.h"
 #include "lib/why.h"
-#include "qdevice/device.h"
+#include "links/cmap_config.h"
+#include "links/ring_state.h"
+#include "quorumd/device.h"
 #include "tests/unit/check.h"
 
 #define OTHER_UID 54321

@@ -8,12 +8,12 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "keeper/api/registry.h"
-#include "keeper/api/request.h"
 #include "keeper/core/lease/addresses.h"
 #include "keeper/features/history/export_request.h"
 #include "keeper/services/sql/db_worker_exec.h"
 #include "keeper/services/sql/db_worker_main.h"
+#include "protocol/registry.h"
+#include "protocol/request.h"
 #include "tests/compat/samples.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"

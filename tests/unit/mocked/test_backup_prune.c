@@ -8,8 +8,8 @@
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
-#include "cli/backup/backup_storage.h"
-#include "cli/backup/decide_backup.h"
+#include "backup/backup_storage.h"
+#include "backup/decide_backup.h"
 #include "gauss/wal/wal_files.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The device's worker, with a corosync that is one end of a socket. */
-#include "qdevice/device_worker.h"
+#include "quorumd/device_worker.h"
 
 #include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/link/cmap_config.h"
-#include "cpg/link/ring_state.h"
-#include "qdevice/device.h"
+#include "links/cmap_config.h"
+#include "links/ring_state.h"
+#include "quorumd/device.h"
 #include "tests/unit/check.h"
 
 #define PATIENCE_MS 30000

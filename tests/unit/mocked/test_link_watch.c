@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The watch of the links without its privileged half. */
-#include "cpg/link/link_watch.h"
+#include "links/link_watch.h"
 
 #include <netinet/in.h>
 #include <poll.h>

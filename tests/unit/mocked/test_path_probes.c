@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Nodes with two links in a simulated network, which replaces peer_socket.c. */
-#include "cpg/link/path_probes.h"
+#include "links/path_probes.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 
-#include "cpg/link/decide_outside.h"
-#include "cpg/link/link_text.h"
+#include "links/decide_outside.h"
+#include "links/link_text.h"
 #include "tests/unit/check.h"
 
 #define NODES  5

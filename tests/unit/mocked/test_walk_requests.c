@@ -11,7 +11,7 @@
 #include "cli/cluster/selection.h"
 #include "cli/follow.h"
 #include "cli/subcommand.h"
-#include "keeper/api/client.h"
+#include "protocol/client.h"
 #include "tests/unit/mocked/walk_run.h"
 
 static const char *const ids[] = { "clock", "single_copy" };

@@ -2,7 +2,7 @@
 #include "agents/opengauss/environment.h"
 
 #include "agents/opengauss/observe.h"
-#include "keeper/api/params.h"
+#include "protocol/params.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cpg/link/config.h"
 #include "lib/why.h"
+#include "links/config.h"
 #include "tests/unit/check.h"
 
 static struct why error, hint;

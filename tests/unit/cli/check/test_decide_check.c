@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "keeper/api/params.h"
+#include "protocol/params.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

@@ -7,7 +7,7 @@
 #include "cli/nodes/nodes_observe.h"
 #include "cli/setup/plan_print.h"
 #include "cpg/corosync_conf.h"
-#include "keeper/api/params.h"
+#include "protocol/params.h"
 #include "tests/unit/check.h"
 #include "tests/unit/keeper_says.h"
 

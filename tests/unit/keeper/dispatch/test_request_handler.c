@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "keeper/api/request.h"
 #include "keeper/dispatch/all_databases.h"
 #include "keeper/dispatch/server.h"
 #include "keeper/features/handover/drain_run.h"
 #include "keeper/services/database/database_list.h"
+#include "protocol/request.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 

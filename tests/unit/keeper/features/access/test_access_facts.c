@@ -7,10 +7,10 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "cpg/link/config.h"
 #include "keeper/core/record/region.h"
 #include "keeper/services/store/store.h"
 #include "lib/why.h"
+#include "links/config.h"
 #include "tests/unit/check.h"
 
 static struct access_facts facts, found;

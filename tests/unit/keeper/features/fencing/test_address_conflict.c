@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/api/request.h"
 #include "lib/wire.h"
+#include "protocol/request.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 

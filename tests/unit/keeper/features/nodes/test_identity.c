@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/nodes/identity.h"
 
-#include "keeper/api/remote_command.h"
+#include "protocol/remote_command.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 #include "tests/unit/scratch.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/status/backup_findings.h"
 
-#include "keeper/api/findings.h"
 #include "lib/text.h"
+#include "protocol/findings.h"
 #include "tests/unit/check.h"
 
 #define HOUR 3600

@@ -11,11 +11,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "keeper/api/keeper_socket.h"
-#include "keeper/api/request.h"
 #include "lib/account.h"
 #include "lib/loop.h"
 #include "lib/moment.h"
+#include "protocol/keeper_socket.h"
+#include "protocol/request.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 

@@ -4,9 +4,9 @@
 
 #include <string.h>
 
-#include "keeper/api/findings.h"
 #include "keeper/dispatch/all_databases.h"
 #include "keeper/features/symptoms/result_findings.h"
+#include "protocol/findings.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 

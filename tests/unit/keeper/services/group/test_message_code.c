@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "gauss/settings/primary_settings.h"
-#include "keeper/api/request.h"
 #include "keeper/features/access/settings_exchange.h"
 #include "lib/wire.h"
+#include "protocol/request.h"
 #include "tests/unit/check.h"
 
 static unsigned char buf[MESSAGE_CODE_MAX];

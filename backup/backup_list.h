@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * backup_list.h - prints the backups, and the times to which the database can
+ * be restored.
+ */
+#ifndef BACKUP_LIST_H
+#define BACKUP_LIST_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+#include "backup/decide_backup.h"
+
+struct archived_wal;
+struct wal_ends;
+
+/*
+ * Prints the output of gaussha backup list. Returns false if memory is short.
+ */
+bool backup_list_print(const char *database, const struct backup_facts *facts,
+    const struct archived_wal *archive, const struct wal_ends *ends,
+    bool as_json, FILE *out);
+
+#endif

@@ -1,0 +1,249 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <stdio.h>
+#include <string.h>
+
+#include "backup/backup_increment.h"
+#include "backup/backup_list.h"
+#include "backup/backup_setup.h"
+#include "backup/backup_timer.h"
+#include "cli/arguments.h"
+#include "cli/cluster/cib.h"
+#include "cli/cluster/selection.h"
+#include "cli/driver.h"
+#include "cli/interrupt.h"
+#include "cli/subcommand.h"
+#include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
+#include "cli/tool.h"
+#include "gauss/wal/wal_ends.h"
+#include "gauss/wal/wal_files.h"
+#include "gauss/wal/wal_verify.h"
+#include "lib/phrase.h"
+#include "lib/text.h"
+
+static struct backup_setup setup;
+
+static int
+usage_error(const struct why *why)
+{
+	(void)output_failure(why);
+	return STATUS_USAGE;
+}
+
+static int
+set_up(const struct arguments *arguments)
+{
+	char *directory = setup.wanted.directory;
+	struct why why;
+
+	if (!backup_directory_is_valid(arguments->second, &why))
+		return usage_error(&why);
+	TEXT_COPY(setup.wanted.directory, arguments->second);
+	for (size_t n = strlen(directory); n > 1 && directory[n - 1] == '/';)
+		directory[--n] = '\0';
+	setup.wanted.keep = arguments->keep;
+	setup.has_minute =
+	    arguments->at != NULL &&
+	    backup_minute_parse(arguments->at, &setup.wanted.minute);
+	setup.has_proofs =
+	    arguments->proofs != NULL &&
+	    backup_proofs_parse(arguments->proofs, &setup.wanted.options);
+	setup.wanted.options.full_days = arguments->full_days;
+	setup.wanted.options.archive_s = arguments->archive_s;
+	return driver_run(
+	    &backup_setup_command, &setup, arguments, !arguments->dry_run);
+}
+
+static bool
+read_archive(const struct backup_run *run, struct archived_wal *ret_archive,
+    struct wal_ends *ret_ends, struct why *why)
+{
+	const struct instance *owner = &run->storage.owner;
+	const struct wal_ends_request request = { run->storage.place.archive,
+		ret_archive, run->facts.restored_s, !run->facts.has_primary };
+	const bool ok =
+	    wal_archived_read(owner, request.directory, ret_archive);
+
+	wal_verify_archive(
+	    owner, request.directory, WAL_VERIFY_LONG_MB, ret_archive);
+	return (ok && wal_ends_read(owner, &request, ret_ends)) ||
+	       why_fail(why, "%s cannot be read", request.directory);
+}
+
+static int
+list(const struct arguments *arguments)
+{
+	struct backup_run *run = &setup.run;
+	struct archived_wal archive = { 0 };
+	struct wal_ends ends = { 0 };
+	struct why why;
+	bool ok = backup_run_observe(run, &why) &&
+		  read_archive(run, &archive, &ends, &why) &&
+		  (backup_list_print(run->database, &run->facts, &archive,
+		       &ends, arguments->json, stdout) ||
+		      why_fail(&why, "out of memory"));
+
+	wal_ends_done(&ends);
+	wal_archived_done(&archive);
+	return ok ? 0 : output_failure(&why);
+}
+
+static int
+make_now(const struct arguments *arguments)
+{
+	struct why why;
+
+	(void)arguments;
+	interrupt_advise(
+	    "no good backup is lost; type the same command again to make this one");
+	return backup_run_now(&setup.run, BACKUP_ALWAYS, &why) > 0
+		   ? 0
+		   : output_failure(&why);
+}
+
+static bool
+store_off(struct backup_config *ret_config, struct why *why)
+{
+	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
+	struct selection selection;
+	struct backup_config former;
+
+	if (!cluster_lock_take("backup off", LOCK_CLUSTER, why) ||
+	    !selection_open(setup.run.database, &selection, why))
+		return false;
+	selection_close(&selection);
+	if (backup_config_query(selection.name, ret_config, why) <= 0)
+		return false;
+	former = *ret_config;
+	ret_config->is_off = true;
+	backup_config_format(ret_config, value);
+	return backup_run_store(backup_property_name(BACKUP_PROPERTY_CONFIG,
+				    selection.name, "", name),
+		   value, why) &&
+	       backup_increment_configure(
+		   selection.name, &former, ret_config, why);
+}
+
+static int
+turn_off(const struct arguments *arguments)
+{
+	struct backup_config config;
+	struct why why;
+
+	(void)arguments;
+	if (!store_off(&config, &why))
+		return output_failure(&why);
+	language_print(stdout,
+	    "The schedule is off; gaussha backup setup %s turns it on again.\n"
+	    "WAL is still archived, and is no longer deleted. To end that too:\n"
+	    "gaussha set archive_mode=off --apply\n",
+	    config.directory);
+	return 0;
+}
+
+/*
+ * Implements "gaussha backup due", which the backup timer runs. Returns 0 if
+ * Pacemaker is stopped on this node, so that the timer's unit does not fail.
+ */
+static int
+make_due(const struct arguments *arguments)
+{
+	static struct cib cib;
+	struct why why;
+	int status = 0;
+
+	if (!cib_query_resources(&cib, &why))
+		return strcmp(why.text, CIB_QUERY_STOPPED) == 0
+			   ? 0
+			   : output_failure(&why);
+	for (unsigned i = 0; i < cib.ndatabases; i++) {
+		const struct cib_database *resource = &cib.databases[i];
+
+		if ((arguments->database[0] == '\0' ||
+			strcmp(arguments->database, resource->name) == 0) &&
+		    !backup_run_due(&setup.run, resource, &why))
+			status = output_failure(&why);
+	}
+	/*
+	 * Stop the timer only if this node has a backup role, that is, could
+	 * make a backup. That shows that it has joined the cluster and has the
+	 * current CIB.
+	 */
+	if (setup.run.facts.role != BACKUP_ROLE_NONE &&
+	    setup.run.facts.config.directory[0] == '\0' &&
+	    !backup_timer_stop_if_unused(&cib, &why))
+		status = output_failure(&why);
+	return status;
+}
+
+static const struct backup_verb {
+	const char *name;
+	int (*run)(const struct arguments *arguments);
+	/*
+	 * The text for --dry-run; NULL if the subcommand needs none or handles
+	 * that option itself.
+	 */
+	const char *plan;
+} verbs[] = {
+	{ "setup", set_up, NULL },
+	{ "list", list, NULL },
+	{ "now", make_now, "This would make a backup on this node." },
+	{ "off", turn_off, "This would end the scheduled backups." },
+	{ "due", make_due,
+	    "This would make or prove a backup if that is due." },
+};
+
+static bool
+check_usage(const struct backup_verb *verb, const struct arguments *arguments,
+    struct why *why)
+{
+	bool is_setup = verb != NULL && verb->run == set_up;
+
+	if (verb == NULL)
+		return why_fail(why,
+		    "backup takes setup, list, now, off or due, not \"%.200s\"",
+		    arguments->operand);
+	if (is_setup && arguments->second[0] == '\0')
+		return why_fail(why,
+		    "backup setup needs a directory, as in: gaussha backup setup /mnt/db --keep 7");
+	if (!is_setup && arguments->second[0] != '\0')
+		return why_fail(why,
+		    "unexpected argument of backup %s: \"%.200s\"", verb->name,
+		    arguments->second);
+	if (!is_setup && (arguments->keep != 0 || arguments->at != NULL))
+		return why_fail(why, "only backup setup takes --keep and --at");
+	if (!is_setup &&
+	    (arguments->proofs != NULL || arguments->full_days != 0 ||
+		arguments->archive_s != 0))
+		return why_fail(why,
+		    "only backup setup takes --proofs, --full-every and --archive-within");
+	if (arguments->json && verb->run != list)
+		return why_fail(why, "only backup list takes --json");
+	return strlen(arguments->database) < BACKUP_NAME_MAX ||
+	       why_fail(why, "the name of the database is too long");
+}
+
+int
+command_backup(const struct arguments *arguments)
+{
+	const struct backup_verb *verb = NULL;
+	char needs_root[32];
+	struct why why;
+	int status;
+
+	for (size_t i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
+		if (strcmp(verbs[i].name, arguments->operand) == 0)
+			verb = &verbs[i];
+	if (!check_usage(verb, arguments, &why))
+		return usage_error(&why);
+	phrase_set(
+	    needs_root, sizeof(needs_root), "backup %s needs root", verb->name);
+	if (verb->run != set_up && !driver_require_root(needs_root, &why))
+		return output_failure(&why);
+	if (verb->plan != NULL && driver_only_describes(arguments, verb->plan))
+		return 0;
+	TEXT_COPY(setup.run.database, arguments->database);
+	status = verb->run(arguments);
+	backup_catalog_done(&setup.run.facts.catalog);
+	return status;
+}

@@ -1,0 +1,487 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "backup/decide_backup.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "backup/decide_span.h"
+#include "lib/text.h"
+
+#define DAY_S INT64_C(86400)
+/*
+ * The longest time from the start of an attempt until gs_probackup chooses the
+ * backup's id, which is the backup's start time.
+ */
+#define LAUNCH_S 60
+/* After a promotion, a standby may have the former term for this long. */
+#define CATCH_UP_S 600
+
+enum backup_role
+decide_backup_cold_role(enum backup_role role, bool is_primary)
+{
+	return role != BACKUP_ROLE_NONE && is_primary ? BACKUP_ROLE_CHOSEN
+						      : BACKUP_ROLE_NONE;
+}
+
+static bool
+counts(const struct backup_facts *facts, const struct backup *backup)
+{
+	return backup->status == BACKUP_GOOD &&
+	       backup->start_s <= facts->now_s + BACKUP_SKEW_S;
+}
+
+static bool
+counts_as_full(const struct backup_facts *facts, const struct backup *backup)
+{
+	return counts(facts, backup) && backup->parent[0] == '\0';
+}
+
+static const struct backup *
+newest_with(const struct backup_facts *facts, enum backup_problem worst)
+{
+	for (size_t i = facts->catalog.n; i-- > 0;) {
+		const struct backup *backup = &facts->catalog.backups[i];
+
+		if (counts(facts, backup) &&
+		    backup_problem_of(&facts->catalog, backup) <= worst)
+			return backup;
+	}
+	return NULL;
+}
+
+const struct backup *
+decide_backup_newest(const struct backup_facts *facts)
+{
+	return newest_with(facts, BACKUP_PROBLEM_PROOF);
+}
+
+static enum backup_event
+event_since(const struct backup_facts *facts, const struct backup *newest)
+{
+	if (facts->gap.nmissing != 0)
+		return BACKUP_EVENT_GAP;
+	if (newest_with(facts, BACKUP_PROBLEM_TABLESPACE) != newest)
+		return BACKUP_EVENT_TABLESPACE;
+	if (newest == NULL)
+		return BACKUP_EVENT_NONE;
+	if (newest->start_s < facts->restored_s)
+		return BACKUP_EVENT_RESTORE;
+	if (!decide_span_follows(newest, &facts->promotion))
+		return BACKUP_EVENT_PROMOTION;
+	return upgrade_state_is_open(facts->upgrade) ||
+		       backup_suits_release(newest, facts->release)
+		   ? BACKUP_EVENT_NONE
+		   : BACKUP_EVENT_UPGRADE;
+}
+
+struct backup_result
+decide_backup_result(const struct backup_facts *facts)
+{
+	const struct backup *newest = decide_backup_newest(facts);
+	struct backup_result result = facts->result;
+
+	result.good_s = newest != NULL ? newest->start_s : 0;
+	result.took_s =
+	    newest != NULL ? MAX(newest->end_s - newest->start_s, 0) : 0;
+	result.event = event_since(facts, newest);
+	if (result.begun_s == 0 || result.ended_s != 0)
+		return result;
+	result.ended_s = facts->now_s;
+	if (result.failing_s == 0)
+		result.failing_s = facts->now_s;
+	TEXT_COPY(
+	    result.failure, result.good_s >= result.begun_s
+				? "the deletion of old backups was interrupted"
+				: "it was interrupted");
+	return result;
+}
+
+/*
+ * Returns time_s, or 0 if a wrong clock has put it into the future, so that
+ * such a time delays no backup.
+ */
+static int64_t
+past(const struct backup_facts *facts, int64_t time_s)
+{
+	return time_s <= facts->now_s + BACKUP_SKEW_S ? time_s : 0;
+}
+
+/*
+ * The primary makes a backup only after it has waited for the standbys to do
+ * so. That wait starts at the first failed attempt, not the last. Otherwise two
+ * standbys that fail in turn would keep the primary waiting forever.
+ */
+bool
+decide_backup_turn(
+    const struct backup_facts *facts, const struct backup_turn *turn)
+{
+	const int64_t due_s = past(facts, turn->due_s);
+	const int64_t failed_s = past(facts, turn->failed_s);
+	const int64_t first_s = past(facts, turn->failing_s);
+
+	if (failed_s != 0 && strcmp(turn->node, facts->node) == 0 &&
+	    facts->now_s < failed_s + BACKUP_RETRY_S)
+		return false;
+	switch (turn->role) {
+	case BACKUP_ROLE_CHOSEN:
+		return true;
+	case BACKUP_ROLE_STANDBY:
+		return facts->now_s >=
+		       MAX(due_s, failed_s) + BACKUP_STANDBY_WAITS_S;
+	case BACKUP_ROLE_PRIMARY:
+		return facts->now_s >=
+		       MAX(due_s, first_s != 0 ? first_s : failed_s) +
+			   BACKUP_PRIMARY_WAITS_S;
+	case BACKUP_ROLE_NONE:
+		break;
+	}
+	return false;
+}
+
+/* Returns when the present history of the database began, or 0. */
+static int64_t
+history_since_s(const struct backup_facts *facts)
+{
+	return MAX(
+	    past(facts, facts->restored_s), past(facts, facts->promotion.time));
+}
+
+static int64_t
+due_since_s(const struct backup_facts *facts)
+{
+	return MAX(facts->scheduled_s,
+	    MAX(past(facts, facts->config.since_s), history_since_s(facts)));
+}
+
+/*
+ * The node that is chosen to make the backups always reads the backup catalog,
+ * so that it notices an upgrade, a promotion, a gap, and backups that the
+ * administrator has made or deleted.
+ */
+bool
+decide_backup_reads_catalog(const struct backup_facts *facts)
+{
+	const struct backup_result *result = &facts->result;
+
+	return facts->role == BACKUP_ROLE_CHOSEN ||
+	       (!facts->config.options.skips_proofs &&
+		   (facts->proving.good_s != result->good_s ||
+		       facts->proving.waits_s != 0 ||
+		       facts->proving.has_failed)) ||
+	       past(facts, result->good_s) < due_since_s(facts) ||
+	       result->event != BACKUP_EVENT_NONE ||
+	       result->failure[0] != '\0' ||
+	       (result->begun_s != 0 && result->ended_s == 0);
+}
+
+bool
+decide_backup_is_missing(const struct backup_facts *facts)
+{
+	const struct backup *newest = decide_backup_newest(facts);
+
+	return newest == NULL || newest->start_s < facts->config.since_s ||
+	       event_since(facts, newest) != BACKUP_EVENT_NONE;
+}
+
+/*
+ * Returns true for a good full backup, and for a backup that has failed its
+ * trial restore, which may have changed its status to CORRUPT.
+ */
+static bool
+was_made(const struct backup_facts *facts, const struct backup *backup)
+{
+	return counts_as_full(facts, backup) ||
+	       (backup->proof.verdict == BACKUP_DISPROVEN &&
+		   past(facts, backup->start_s) != 0);
+}
+
+/*
+ * Returns the start of the newest backup that has failed its trial restore, or
+ * 0.
+ */
+static int64_t
+last_disproven_s(const struct backup_facts *facts)
+{
+	for (size_t i = facts->catalog.n; i-- > 0;)
+		if (facts->catalog.backups[i].proof.verdict ==
+			BACKUP_DISPROVEN &&
+		    was_made(facts, &facts->catalog.backups[i]))
+			return facts->catalog.backups[i].start_s;
+	return 0;
+}
+
+/*
+ * Returns the time since which a new backup is due because the last one has
+ * failed its trial restore, or 0. After two such failures in a row no extra
+ * backup is due, because the cause persists, and more backups would only fill
+ * the storage.
+ */
+static int64_t
+disproven_s(const struct backup_facts *facts)
+{
+	const struct backup *last = NULL, *before = NULL;
+
+	for (size_t i = 0; i < facts->catalog.n; i++) {
+		if (!was_made(facts, &facts->catalog.backups[i]))
+			continue;
+		before = last;
+		last = &facts->catalog.backups[i];
+	}
+	if (last == NULL || last->proof.verdict != BACKUP_DISPROVEN ||
+	    (before != NULL && before->proof.verdict == BACKUP_DISPROVEN))
+		return 0;
+	return MAX(past(facts, last->proof.time_s), last->start_s + 1);
+}
+
+static bool
+deletes_good_backup(const struct backup_facts *facts)
+{
+	for (size_t i = 0; i < facts->catalog.n; i++)
+		if (facts->catalog.backups[i].status == BACKUP_GOOD &&
+		    decide_backup_deletes(facts, &facts->catalog.backups[i]))
+			return true;
+	return false;
+}
+
+/*
+ * Returns true if the event needs a backup although the schedule does not. The
+ * limits end the attempts of a standby whose backups do not help, because it is
+ * far behind.
+ */
+static bool
+needs_backup(
+    const struct backup_facts *facts, const struct backup_result *result)
+{
+	const int64_t after_s = result->good_s - facts->promotion.time;
+
+	if (result->event == BACKUP_EVENT_GAP)
+		return result->good_s <= facts->gap.time;
+	if (result->event == BACKUP_EVENT_PROMOTION)
+		return after_s >= 0 && after_s < CATCH_UP_S;
+	return result->event == BACKUP_EVENT_UPGRADE ||
+	       result->event == BACKUP_EVENT_TABLESPACE;
+}
+
+enum backup_work
+decide_backup_work(const struct backup_facts *facts)
+{
+	const struct backup_result result = decide_backup_result(facts);
+	const bool has_failed = result.failure[0] != '\0';
+	const bool is_chosen = facts->role == BACKUP_ROLE_CHOSEN;
+	const struct backup_turn turn = { .role = facts->role,
+		.due_s = MAX(due_since_s(facts), disproven_s(facts)),
+		.failed_s = has_failed ? result.ended_s : 0,
+		.failing_s = has_failed ? result.failing_s : 0,
+		.node = result.node };
+
+	/*
+	 * During an upgrade, back up only in the phase UPGRADE_APPLIED, because
+	 * the other phases restart the servers or change their system catalog.
+	 */
+	if (facts->config.is_off || facts->now_s < turn.due_s ||
+	    (upgrade_state_is_open(facts->upgrade) &&
+		facts->upgrade.phase != UPGRADE_APPLIED) ||
+	    !decide_backup_turn(facts, &turn))
+		return BACKUP_WORK_NONE;
+	if (MAX(result.good_s, last_disproven_s(facts)) < turn.due_s ||
+	    (has_failed && result.good_s < past(facts, result.begun_s)) ||
+	    (is_chosen && needs_backup(facts, &result)))
+		return BACKUP_WORK_MAKE;
+	return has_failed || (is_chosen && deletes_good_backup(facts))
+		   ? BACKUP_WORK_DELETE
+		   : BACKUP_WORK_NONE;
+}
+
+enum backup_work
+decide_backup_demanded(
+    const struct backup_facts *facts, enum backup_demand demand)
+{
+	if (demand == BACKUP_IF_DUE)
+		return decide_backup_work(facts);
+	return demand == BACKUP_ALWAYS || decide_backup_is_missing(facts)
+		   ? BACKUP_WORK_MAKE
+		   : BACKUP_WORK_NONE;
+}
+
+/* Returns the start of the present history, or of the first backup after
+ * the last upgrade, whichever is later; or 0. */
+static int64_t
+last_break_s(const struct backup_facts *facts)
+{
+	int64_t break_s = history_since_s(facts);
+	bool was_other = false;
+
+	for (size_t i = 0; i < facts->catalog.n; i++) {
+		const struct backup *backup = &facts->catalog.backups[i];
+		const bool is_other =
+		    !backup_suits_release(backup, facts->release);
+
+		if (!counts(facts, backup))
+			continue;
+		if (was_other && !is_other)
+			break_s = MAX(break_s, backup->start_s);
+		was_other = is_other;
+	}
+	return break_s;
+}
+
+/*
+ * Returns the start of the oldest full backup that --keep asks for, or 0 if
+ * there are too few. The first full backup after a restore or an upgrade
+ * (break_s) is not counted. The count begins at the newest backup that has
+ * passed its trial restore, so that an untested backup causes no deletion.
+ */
+static int64_t
+counted_since_s(const struct backup_facts *facts, int64_t break_s)
+{
+	const struct backup *extra = NULL;
+	bool has_begun = facts->config.options.skips_proofs;
+	unsigned n = 0;
+
+	for (size_t i = facts->catalog.n; i-- > 0 && break_s != 0;)
+		if (counts_as_full(facts, &facts->catalog.backups[i]) &&
+		    facts->catalog.backups[i].start_s >= break_s)
+			extra = &facts->catalog.backups[i];
+	for (size_t i = facts->catalog.n; i-- > 0;) {
+		const struct backup *backup = &facts->catalog.backups[i];
+
+		if (!counts_as_full(facts, backup))
+			continue;
+		has_begun |= backup->proof.verdict == BACKUP_PROVEN;
+		if (has_begun && backup != extra &&
+		    backup->proof.verdict != BACKUP_DISPROVEN &&
+		    ++n == facts->config.keep)
+			return backup->start_s;
+	}
+	return 0;
+}
+
+/*
+ * Returns true if a backup from before the last restore or upgrade (break_s)
+ * must still be kept. It stays until the schedule alone would have replaced it,
+ * and for at least a day after break_s, because a second attempt at the restore
+ * needs it.
+ */
+static bool
+outlasts_break(const struct backup_facts *facts, const struct backup *backup,
+    int64_t break_s)
+{
+	const int64_t life_s = DAY_S * facts->config.keep *
+			       MAX(facts->config.options.full_days, 1);
+
+	return backup->start_s < break_s &&
+	       (facts->now_s < break_s + DAY_S ||
+		   facts->now_s < backup->start_s + life_s);
+}
+
+/* Returns the start of the oldest full backup that is kept, or 0 if all are. */
+static int64_t
+kept_since_s(const struct backup_facts *facts)
+{
+	const int64_t break_s = last_break_s(facts);
+	int64_t since_s = counted_since_s(facts, break_s);
+
+	if (event_since(facts, decide_backup_newest(facts)) !=
+	    BACKUP_EVENT_NONE)
+		return 0;
+	for (size_t i = 0; i < facts->catalog.n; i++) {
+		const struct backup *backup = &facts->catalog.backups[i];
+
+		if (counts_as_full(facts, backup) &&
+		    outlasts_break(facts, backup, break_s))
+			since_s = MIN(since_s, backup->start_s);
+	}
+	return since_s;
+}
+
+/*
+ * Returns true if the backup itself is no longer needed. The caller must still
+ * check whether a needed backup is based on it.
+ */
+static bool
+is_obsolete(const struct backup_facts *facts, const struct backup *backup,
+    int64_t since_s)
+{
+	const struct backup_result *last = &facts->result;
+	int64_t after_s = backup->start_s - last->begun_s;
+	bool is_of_last_attempt = after_s >= 0 && after_s <= LAUNCH_S;
+
+	if (backup->status == BACKUP_UNREADABLE)
+		return backup->is_blank && is_of_last_attempt &&
+		       (last->ended_s == 0 || last->failure[0] != '\0');
+	if (backup->pinned_s > facts->now_s)
+		return false;
+	/*
+	 * A recent unfinished backup is deleted only if GaussHA's last attempt
+	 * began it, because the administrator's own job may still be writing
+	 * it.
+	 */
+	return backup->status == BACKUP_FAILED || backup->start_s < since_s ||
+	       (backup->status == BACKUP_UNFINISHED && is_of_last_attempt);
+}
+
+/*
+ * Returns true if backup is based on ancestor, directly or indirectly. Both are
+ * elements of the catalog, in which a parent comes before its child.
+ */
+static bool
+descends_from(const struct backup *backup, const struct backup *ancestor)
+{
+	const char *parent = backup->parent;
+
+	for (const struct backup *one = backup; one-- > ancestor;) {
+		if (strcmp(one->id, parent) != 0)
+			continue;
+		if (one == ancestor)
+			return true;
+		parent = one->parent;
+	}
+	return false;
+}
+
+bool
+decide_backup_deletes(
+    const struct backup_facts *facts, const struct backup *backup)
+{
+	const struct backup *end = facts->catalog.backups + facts->catalog.n;
+	int64_t since_s = kept_since_s(facts);
+
+	if (!is_obsolete(facts, backup, since_s))
+		return false;
+	for (const struct backup *later = backup + 1; later < end; later++)
+		if (!is_obsolete(facts, later, since_s) &&
+		    descends_from(later, backup))
+			return false;
+	return true;
+}
+
+/*
+ * All backups are examined, because after a restore a newer backup can begin at
+ * a lower WAL position than an older one.
+ */
+struct lsn
+decide_backup_oldest_wal(
+    const struct backup_facts *facts, const struct backup **ret_unknown)
+{
+	const struct backup *newest = decide_backup_newest(facts);
+	struct lsn oldest = { 0 };
+
+	*ret_unknown = NULL;
+	if (newest == NULL || event_since(facts, newest) != BACKUP_EVENT_NONE)
+		return oldest;
+	oldest = newest->start_lsn;
+	for (size_t i = 0; i < facts->catalog.n; i++) {
+		const struct backup *backup = &facts->catalog.backups[i];
+
+		if (backup->start_lsn.bytes != 0)
+			oldest.bytes =
+			    MIN(oldest.bytes, backup->start_lsn.bytes);
+		if (backup->status == BACKUP_UNREADABLE ||
+		    (backup->status == BACKUP_DOUBTFUL &&
+			backup->start_lsn.bytes == 0))
+			*ret_unknown = backup;
+	}
+	if (*ret_unknown != NULL)
+		oldest.bytes = 0;
+	return oldest;
+}

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "backup/probackup.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include "cli/terminal/progress.h"
+#include "lib/phrase.h"
+#include "lib/text.h"
+
+#define THREADS_MIN 2
+#define THREADS_MAX 8
+
+/*
+ * Lets gs_probackup use half of the processors, within fixed limits, so that
+ * the other half remains for the server.
+ */
+const char *
+probackup_threads_option(char ret_option[PROBACKUP_OPTION_MAX])
+{
+	int half = (int)sysconf(_SC_NPROCESSORS_ONLN) / 2;
+
+	snprintf(ret_option, PROBACKUP_OPTION_MAX, "--threads=%d",
+	    MIN(MAX(half, THREADS_MIN), THREADS_MAX));
+	return ret_option;
+}
+
+/*
+ * openGauss 5 prints: INFO: Progress: (3/9). Process file "base/1/2"
+ * openGauss 6 prints: Progress: [==  ] 33% (3/9, done_files/total_files).
+ * backup file
+ */
+bool
+probackup_position_parse(
+    const char *line, struct probackup_position *ret_position)
+{
+	static const struct {
+		const char *words, *activity;
+	} steps[] = {
+		{ "). Process file", "copying" },
+		{ "). backup file", "copying" },
+		{ "). Sync ", "flushing" },
+		{ "). Validate file", "validating" },
+		{ "). Restore file", "unpacking" },
+	};
+	const char *at = strstr(line, "Progress: ");
+
+	at = at != NULL ? strchr(at, '(') : NULL;
+	if (at == NULL || sscanf(at, "(%9u/%9u", &ret_position->file,
+			      &ret_position->nfiles) != 2)
+		return false;
+	for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++)
+		if (strcasestr(at, steps[i].words) != NULL) {
+			ret_position->activity = steps[i].activity;
+			return true;
+		}
+	return false;
+}
+
+void
+probackup_show_progress(void *context, const char *line)
+{
+	struct probackup_position position;
+	char text[96];
+
+	(void)context;
+	if (!probackup_position_parse(line, &position))
+		return;
+	phrase_set(text, sizeof(text), "gs_probackup is %s file %u of %u",
+	    position.activity, position.file, position.nfiles);
+	progress_update(text, 0);
+}
+
+void
+probackup_read_line(void *context, const char *line)
+{
+	struct probackup_report *report = context;
+	const char *error = strstr(line, "ERROR: ");
+	const char *id = strstr(line, ", backup ID: ");
+	const char *parent = strstr(line, "Parent backup: ");
+
+	probackup_show_progress(NULL, line);
+	if (id != NULL && report->id[0] == '\0')
+		(void)sscanf(id, ", backup ID: %15[0-9A-Z]", report->id);
+	if (parent != NULL)
+		(void)sscanf(
+		    parent, "Parent backup: %15[0-9A-Z]", report->parent);
+	if (error != NULL && report->error[0] == '\0')
+		TEXT_COPY(report->error, error + strlen("ERROR: "));
+	if (strstr(line, "No space left on device") != NULL ||
+	    strstr(line, "Disk quota exceeded") != NULL)
+		report->is_disk_full = true;
+}

@@ -1,0 +1,429 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "backup/restore/restore_nodes.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "backup/restore/restore_datadir.h"
+#include "backup/restore/restore_observe.h"
+#include "backup/restore/restore_result.h"
+#include "backup/restore/restore_unpack.h"
+#include "cli/remote/cluster_lock.h"
+#include "cli/remote/unfinished.h"
+#include "cli/terminal/progress.h"
+#include "gauss/files/data_files.h"
+#include "gauss/files/kept_copy.h"
+#include "gauss/files/small_file.h"
+#include "gauss/owner.h"
+#include "gauss/programs/owner_process.h"
+#include "gauss/programs/process.h"
+#include "gauss/wal/wal_files.h"
+#include "gauss/wal/wal_records.h"
+#include "lib/text.h"
+
+#define MEASURE_MS 100000
+
+static const struct json_row survey_rows[] = {
+	JSON_VALUE_ROW(restore_survey, has_data),
+	JSON_VALUE_ROW(restore_survey, has_latest),
+	JSON_VALUE_ROW(restore_survey, is_damaged),
+	JSON_VALUE_ROW(restore_survey, commits_end),
+	JSON_VALUE_ROW(restore_survey, wal_end),
+	JSON_VALUE_ROW(restore_survey, can_rename),
+	JSON_VALUE_ROW(restore_survey, data_mb),
+	JSON_VALUE_ROW(restore_survey, wal_mb),
+	JSON_VALUE_ROW(restore_survey, free_mb),
+	JSON_VALUE_ROW(restore_survey, is_own_disk_short),
+	JSON_VALUE_ROW(restore_survey, is_other_disk_short),
+	JSON_VALUE_ROW(restore_survey, beside_mb),
+	JSON_VALUE_ROW(restore_survey, is_parent_apart),
+	JSON_VALUE_ROW(restore_survey, is_superseded),
+	JSON_VALUE_ROW(restore_survey, has_copy),
+	JSON_VALUE_ROW(restore_survey, has_directory),
+	JSON_VALUE_ROW(restore_survey, has_begun),
+	JSON_VALUE_ROW(restore_survey, is_copied_in),
+	JSON_VALUE_ROW(restore_survey, is_in_place),
+	JSON_VALUE_ROW(restore_survey, has_replaced),
+	JSON_VALUE_ROW(restore_survey, is_origin),
+	JSON_VALUE_ROW(restore_survey, restored_mb),
+};
+
+static const struct json_table survey_table =
+    JSON_TABLE(restore_survey, survey_rows);
+
+static void
+measure_in_child(const struct instance *instance, const void *argument,
+    struct moment deadline, void *ret_room)
+{
+	(void)argument, (void)deadline;
+	data_files_measure_room(instance, ret_room);
+}
+
+static bool
+measure(const struct instance *instance, struct data_room *ret_room,
+    struct why *why)
+{
+	return owner_call(instance, measure_in_child, NULL,
+		   moment_after(moment_now(), MEASURE_MS), ret_room,
+		   sizeof(*ret_room)) ||
+	       why_fail(why, "the files in %.300s cannot be measured",
+		   instance->datadir);
+}
+
+/* The data directory may be missing. */
+static void
+measure_parent(const struct instance *present, struct restore_survey *survey)
+{
+	const char *datadir = present->datadir;
+	struct stat own, above;
+	struct owner_euid saved;
+	char parent[PATH_MAX];
+	struct statvfs fs;
+
+	snprintf(parent, sizeof(parent), "%.*s/",
+	    (int)(strrchr(datadir, '/') - datadir), datadir);
+	if (!owner_euid_switch(present, &saved))
+		return;
+	if (statvfs(parent, &fs) == 0 && stat(parent, &above) == 0) {
+		const int64_t mb =
+		    (int64_t)((uint64_t)fs.f_bavail * fs.f_frsize >> 20);
+
+		if (faccessat(AT_FDCWD, parent, R_OK | W_OK, AT_EACCESS) == 0)
+			survey->beside_mb = mb;
+		if (stat(datadir, &own) == 0)
+			survey->is_parent_apart = own.st_dev != above.st_dev;
+		else
+			survey->free_mb = mb;
+	}
+	owner_euid_restore(&saved);
+}
+
+static bool
+note_record(const struct wal_record *record, void *context)
+{
+	struct restore_survey *survey = context;
+
+	if (!record->is_intact)
+		return false;
+	survey->wal_end = (int64_t)record->end.bytes;
+	if (record->kind == WAL_COMMIT || record->kind == WAL_PREPARE)
+		survey->commits_end = survey->wal_end;
+	return true;
+}
+
+/* Reads pg_xlog from the file with this position on. */
+static void
+read_wal_in_child(const struct instance *instance, const void *position,
+    struct moment deadline, void *ret_survey)
+{
+	struct lsn begin =
+	    wal_archive_file_begin(*(const struct lsn *)position);
+	char directory[PATH_MAX + 16], name[WAL_ARCHIVE_NAME_MAX];
+	struct restore_survey *survey = ret_survey;
+	struct wal_reader reader = { 0 };
+
+	(void)deadline;
+	survey->commits_end = (int64_t)begin.bytes;
+	snprintf(directory, sizeof(directory), "%s/pg_xlog", instance->datadir);
+	for (bool goes_on = true; goes_on;
+	     begin.bytes += WAL_ARCHIVE_FILE_BYTES) {
+		const int fd = small_file_open_regular(
+		    directory, wal_archive_name(begin, name));
+
+		if (fd < 0)
+			return;
+		goes_on = wal_records_add_file(
+		    &reader, fd, begin, note_record, survey);
+		close(fd);
+	}
+}
+
+/* Returns false if pg_control, or a stopped server's WAL, is unreadable. */
+static bool
+survey_wal(const struct instance *present, struct restore_survey *survey)
+{
+	const struct moment deadline = moment_after(moment_now(), MEASURE_MS);
+	struct restore_survey found;
+	struct control control;
+
+	if (!shutdown_control_read(present, deadline, &control, NULL))
+		return false;
+	survey->commits_end = (int64_t)control.checkpoint.bytes;
+	if (process_runs_server(present))
+		return true;
+	if (!owner_call(present, read_wal_in_child, &control.checkpoint,
+		deadline, &found, sizeof(found)) ||
+	    found.wal_end <= survey->commits_end)
+		return false;
+	survey->commits_end = found.commits_end;
+	survey->wal_end = found.wal_end;
+	return true;
+}
+
+/*
+ * Describes this node's data directory. It counts as having data even without
+ * PG_VERSION, because such damaged data may be all that is left.
+ */
+static bool
+survey_present(const struct restore *restore, struct restore_survey *survey,
+    struct why *why)
+{
+	const struct instance *present = &restore->present;
+	char copy[KEPT_DIRECTORY_MAX];
+	struct data_room room;
+
+	if (!measure(present, &room, why))
+		return false;
+	survey->has_data = owner_file_exists(present, "base") &&
+			   !instance_is_half_built(present);
+	survey->has_latest = restore->facts.has_latest;
+	survey->is_damaged =
+	    survey->has_data &&
+	    (!survey_wal(present, survey) || restore->is_damaged);
+	survey->can_rename = kept_directory_can_move(present, NULL);
+	survey->data_mb = room.mb;
+	survey->wal_mb = room.wal_mb;
+	survey->free_mb = room.free_mb;
+	survey->is_own_disk_short = room.is_own_disk_short != 0;
+	survey->is_other_disk_short = room.is_other_disk_short != 0;
+	measure_parent(present, survey);
+	survey->is_superseded =
+	    restore->mark.time_s < restore->resource.restored_s;
+	kept_directory_name(
+	    present->datadir, restore->resource.restored_s, copy);
+	survey->has_copy = owner_file_exists(present, copy);
+	return true;
+}
+
+/*
+ * Returns true if this node seems to have begun the requested restore. A
+ * half-unpacked directory counts for any time, because its target time is
+ * written last.
+ */
+static bool
+has_begun(const struct restore *restore)
+{
+	static struct restore_mark mark;
+	const struct restore_facts *facts = &restore->facts;
+	const struct instance *restored = &restore->restored;
+
+	if (facts->is_inside)
+		return facts->is_given_up && facts->is_disabled;
+	if (facts->is_own)
+		return facts->is_unpacked ||
+		       (facts->exists && !restore_unpack_is_whole(restored));
+	return facts->exists &&
+	       (strcmp(unfinished_node_of(
+			   "restore", strrchr(restored->datadir, '/') + 1),
+		    restore->node) == 0 ||
+		   owner_file_exists(restored, RESTORE_RESULT_LOG) ||
+		   (restore_mark_read(restored, &mark) &&
+		       mark.time_s >= restore->resource.restored_s &&
+		       strcmp(mark.origin, restore->origin) == 0));
+}
+
+static bool
+survey_restored(const struct restore *restore, struct restore_survey *survey,
+    struct why *why)
+{
+	const struct restore_facts *facts = &restore->facts;
+	struct data_room room = { 0 };
+
+	survey->has_directory = facts->exists;
+	survey->has_begun = has_begun(restore);
+	survey->is_copied_in = facts->is_copied_in;
+	survey->has_replaced = decide_restore_has_replaced(facts);
+	survey->is_origin = strcmp(restore->mark.origin, restore->origin) == 0;
+	if (facts->exists && !measure(&restore->restored, &room, why))
+		return false;
+	survey->restored_mb = room.mb;
+	survey->is_in_place = facts->is_in_place;
+	return true;
+}
+
+static bool
+observe_plainly(const char *database, struct restore *restore, struct why *why)
+{
+	const struct restore_order order = { .database = database,
+		.backups = "",
+		.directory = "",
+		.has_time = true,
+		.is_plain = true };
+
+	return restore_observe(&order, restore, why);
+}
+
+/*
+ * Reports this node's sizes and free space. It replies even if the directory
+ * that the user has named is unusable on this node.
+ */
+static bool
+serve_survey(const void *arguments, struct json *data, struct why *why)
+{
+	static struct restore restore;
+	struct restore_survey survey = { 0 };
+	struct restore_order order;
+	bool has_order;
+
+	if (!restore_order_of_request(arguments, &order, why))
+		return false;
+	has_order = restore_observe(&order, &restore, why);
+	if ((!has_order && !observe_plainly(order.database, &restore, why)) ||
+	    !survey_present(&restore, &survey, why) ||
+	    (has_order && !survey_restored(&restore, &survey, why)))
+		return false;
+	envelope_add_members(data, &survey_table, &survey);
+	return true;
+}
+
+const struct envelope_command restore_nodes_survey_command = {
+	.name = "restore-survey",
+	.timeout_s = 3 * MEASURE_MS / 1000 + 30,
+	.arguments = &restore_request_table,
+	.data = &survey_table,
+	.serve = serve_survey,
+};
+
+static struct remote_nodes nodes;
+
+static void
+list_nodes(void)
+{
+	static struct settings corosync;
+
+	(void)settings_read(&corosync);
+	remote_list(&corosync, &nodes);
+}
+
+struct remote_node *
+restore_nodes_find(const char *name)
+{
+	return remote_find(&nodes, name);
+}
+
+static struct remote_node *
+node_of(unsigned member)
+{
+	return member == 0 ? &nodes.self : &nodes.others[member - 1];
+}
+
+bool
+restore_nodes_survey(
+    const struct restore *restore, struct restore_plan *plan, struct why *why)
+{
+	const struct restore_request request = restore_request_of(restore);
+
+	list_nodes();
+	plan->n = nodes.n + 1;
+	progress_begin("measuring the data and the room of all nodes");
+	for (unsigned i = 0; i < plan->n; i++)
+		remote_send(
+		    node_of(i), &restore_nodes_survey_command, &request);
+	for (unsigned i = 0; i < plan->n; i++) {
+		struct restore_member *member = &plan->members[i];
+		struct remote_node *node = node_of(i);
+
+		*member = (struct restore_member){ .has_replied =
+						       remote_receive(node) &&
+						       node->data != NULL };
+		TEXT_COPY(member->name, node->name);
+		if (member->has_replied)
+			member->survey =
+			    *(const struct restore_survey *)node->data;
+	}
+	progress_end();
+	*why = nodes.self.why;
+	return plan->members[0].has_replied;
+}
+
+/* Files with higher names may belong to a history that was abandoned. */
+static int64_t
+find_archive_end(const struct restore *restore, const char *directory)
+{
+	struct archived_file last = { 0 };
+	struct archived_wal archive;
+
+	(void)wal_archived_read(&restore->present, directory, &archive);
+	for (size_t i = 0; i < archive.n; i++)
+		if (archive.files[i].begin.bytes != 0 &&
+		    archive.files[i].time >= last.time)
+			last = archive.files[i];
+	wal_archived_done(&archive);
+	return (int64_t)(last.begin.bytes + WAL_ARCHIVE_FILE_BYTES);
+}
+
+static int64_t
+find_proven_end(const struct restore *restore)
+{
+	static struct restore present;
+	struct restore_source source;
+
+	present = *restore;
+	present.order.now_s = time(NULL);
+	present.order.time = (struct timespec){ .tv_sec = present.order.now_s };
+	return restore_source_find(&present, &source, &(struct why){ "" }) &&
+		       source.backup.proof.verdict == BACKUP_PROVEN
+		   ? find_archive_end(restore, source.place.archive)
+		   : 0;
+}
+
+bool
+restore_nodes_plan(
+    const struct restore *restore, struct restore_plan *plan, struct why *why)
+{
+	plan->proven_end = 0;
+	if (decide_restore_plan(plan, why))
+		return true;
+	if (plan->needs_proven)
+		plan->proven_end = find_proven_end(restore);
+	return decide_restore_plan(plan, why);
+}
+
+/*
+ * Copies this node's data from before the last restore. That data does not
+ * change meanwhile: the agent never starts it, and overwrites it only on
+ * request.
+ */
+static bool
+serve_keep(const void *arguments, struct json *data, struct why *why)
+{
+	static struct restore restore;
+	const struct restore_request *request = arguments;
+	char copy[KEPT_DIRECTORY_MAX];
+
+	(void)data;
+	if (!cluster_lock_take("restore", LOCK_NODE, why) ||
+	    !observe_plainly(request->database, &restore, why))
+		return false;
+	if (restore.mark.time_s >= restore.resource.restored_s ||
+	    process_runs_server(&restore.present))
+		return why_fail(why, "its data is in use");
+	kept_directory_name(
+	    restore.present.datadir, restore.resource.restored_s, copy);
+	return restore_datadir_copy(&restore.present, copy, why);
+}
+
+const struct envelope_command restore_nodes_keep_command = {
+	.name = "restore-keep",
+	.timeout_s = RESTORE_PART_S,
+	.arguments = &restore_request_table,
+	.serve = serve_keep,
+};
+
+bool
+restore_nodes_keep(
+    const struct restore *restore, const char *name, struct why *why)
+{
+	const struct restore_request request = restore_request_of(restore);
+	struct remote_node *node = restore_nodes_find(name);
+	bool ok;
+
+	progress_begin_logged("waiting for %s to copy its former data", name);
+	ok = remote_ask(node, &restore_nodes_keep_command, &request);
+	progress_end();
+	return ok || why_fail(why, "%s: %.400s", name, node->why.text);
+}

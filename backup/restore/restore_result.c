@@ -1,0 +1,456 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "backup/restore/restore_result.h"
+
+#include <errno.h>
+#include <fnmatch.h>
+#include <libgen.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "backup/restore/restore_observe.h"
+#include "backup/restore/restore_replay.h"
+#include "backup/restore/restore_time.h"
+#include "backup/restore/restore_verify.h"
+#include "cli/terminal/language.h"
+#include "gauss/files/small_file.h"
+#include "gauss/owner.h"
+#include "gauss/wal/wal_files.h"
+
+#define ADDED   " # by gaussha restore\n"
+#define NEVER   "recovery_target_time = '9999-01-01 00:00:00+00'" ADDED
+#define MILLION INT64_C(1000000)
+
+/* Parses "+08", "-03:30", "+0530" or a name of UTC. */
+static bool
+parse_offset(const char *text, long *ret_s)
+{
+	struct tm tm = { 0 };
+
+	*ret_s = 0;
+	if (strncasecmp(text, "UTC", 3) == 0 ||
+	    strncasecmp(text, "GMT", 3) == 0)
+		return true;
+	if (strptime(text, "%z", &tm) == NULL)
+		return false;
+	*ret_s = tm.tm_gmtoff;
+	return true;
+}
+
+time_t
+restore_target_parse_time(const char *text)
+{
+	static const char *const clocks[] = { " %H:%M:%S", "T%H:%M:%S",
+		" %H:%M", "T%H:%M", "" };
+	struct tm tm = { .tm_isdst = -1 };
+	const char *clock = strptime(text, " %Y-%m-%d", &tm), *rest = NULL;
+	long offset_s;
+	time_t time;
+
+	for (size_t i = 0; clock != NULL && rest == NULL; i++)
+		rest = strptime(clock, clocks[i], &tm);
+	if (rest == NULL)
+		return 0;
+	rest += strspn(rest, ".0123456789");
+	rest += strspn(rest, " ");
+	time = parse_offset(rest, &offset_s) ? timegm(&tm) - offset_s
+					     : mktime(&tm);
+	return time < 0 ? 0 : time;
+}
+
+static void
+remove_added(char *text)
+{
+	char *mark;
+
+	while ((mark = strstr(text, ADDED)) != NULL) {
+		const char *next = mark + strlen(ADDED);
+
+		while (mark > text && mark[-1] != '\n')
+			mark--;
+		memmove(mark, next, strlen(next) + 1);
+	}
+}
+
+/* The server would interpret a time without an offset in a zone of its own. */
+static int64_t
+parse_exact(const struct restore_target *target, const char *text)
+{
+	const char *clock = strchr(text, ':');
+	struct timespec time;
+
+	if (clock == NULL || strpbrk(clock, "+-ZU") == NULL ||
+	    (strncmp(target->command, "cp ", 3) != 0 &&
+		fnmatch("/*bin/cp *", target->command, 0) != 0) ||
+	    !restore_time_parse(
+		text, (struct timespec){ target->time, 0 }, &time, NULL) ||
+	    time.tv_sec != target->time)
+		return 0;
+	return time.tv_sec * MILLION + time.tv_nsec / 1000;
+}
+
+void
+restore_target_parse(char *text, struct restore_target *ret_target)
+{
+	enum { TIME, LSN, XID, NAME, INCLUSIVE, COMMAND, COUNT };
+	struct conf_setting settings[COUNT] = {
+		[TIME] = { .name = "recovery_target_time" },
+		[LSN] = { .name = "recovery_target_lsn" },
+		[XID] = { .name = "recovery_target_xid" },
+		[NAME] = { .name = "recovery_target_name" },
+		[INCLUSIVE] = { .name = "recovery_target_inclusive" },
+		[COMMAND] = { .name = "restore_command" },
+	};
+
+	remove_added(text);
+	conf_file_parse(text, settings, COUNT);
+	memset(ret_target, 0, sizeof(*ret_target));
+	strcpy(ret_target->command, settings[COMMAND].value);
+	ret_target->time = restore_target_parse_time(settings[TIME].value);
+	if (!settings[LSN].found && !settings[XID].found &&
+	    !settings[NAME].found)
+		ret_target->exact_us =
+		    parse_exact(ret_target, settings[TIME].value);
+	if (ret_target->exact_us > 0 &&
+	    conf_value_is_off(settings[INCLUSIVE].value))
+		ret_target->exact_us--;
+	for (unsigned i = TIME; i <= NAME && ret_target->text[0] == '\0'; i++)
+		if (settings[i].found)
+			snprintf(ret_target->text, sizeof(ret_target->text),
+			    "%.32s '%.100s'", settings[i].name,
+			    settings[i].value);
+}
+
+static bool
+append(char *text, size_t size, const char *more)
+{
+	size_t n = strlen(text);
+
+	return (size_t)snprintf(text + n, size - n, "%s", more) < size - n;
+}
+
+/* openGauss runs the command without a shell, so gaussha-archive gets the
+ * administrator's command as its arguments. */
+static bool
+add_command(const struct restore_target *target, time_t restore_s, bool is_cut,
+    char *text, size_t size)
+{
+	char directory[PATH_MAX], command[PATH_MAX + 2 * CONF_VALUE_MAX];
+	char helper[] = DB_WORKER_PROGRAM; /* gaussha-archive is beside it */
+	bool fits;
+
+	if ((restore_s == 0 && !is_cut) ||
+	    !wal_archived_directory(target->command, directory))
+		return true;
+	if (is_cut)
+		snprintf(command, sizeof(command),
+		    "%s/gaussha-archive --listed %s/%%f %%p", dirname(helper),
+		    directory);
+	else
+		snprintf(command, sizeof(command),
+		    "%s/gaussha-archive --before %lld %s/%%f %%p %s",
+		    dirname(helper), (long long)restore_s, directory,
+		    target->command);
+	fits = append(text, size, "restore_command = '");
+	for (const char *at = command; fits && *at != '\0'; at++) {
+		const char twice[] = { *at, *at, '\0' };
+
+		fits = append(
+		    text, size, *at == '\'' || *at == '\\' ? twice : twice + 1);
+	}
+	return fits && append(text, size, "'" ADDED);
+}
+
+bool
+restore_target_add(const struct restore_target *target, time_t restore_s,
+    bool is_cut, char *text, size_t size)
+{
+	size_t n = strlen(text);
+
+	return (n == 0 || text[n - 1] == '\n' || append(text, size, "\n")) &&
+	       append(text, size, "pause_at_recovery_target = false" ADDED) &&
+	       (!is_cut || append(text, size, NEVER)) &&
+	       add_command(target, restore_s, is_cut, text, size);
+}
+
+#define DONE       "recovery.done"
+#define CONTROL_MS 30000
+
+/* Returns the rest of the line after "marker", or NULL if the line lacks it. */
+static const char *
+text_after(const char *line, const char *marker)
+{
+	const char *found = strstr(line, marker);
+
+	return found == NULL ? NULL : found + strlen(marker);
+}
+
+static void
+parse_error(const char *line, struct recovery_log *log)
+{
+	const char *error = strstr(line, "FATAL: ");
+
+	if (error == NULL)
+		error = strstr(line, "PANIC: ");
+	/*
+	 * Ignore the FATAL message with which the server refuses each
+	 * connection during its start.
+	 */
+	if (error != NULL && strstr(error, "the database system is") == NULL)
+		snprintf(log->error, sizeof(log->error), "%.*s",
+		    (int)strcspn(error, "\n"), error);
+}
+
+static void
+parse_progress(const char *line, struct recovery_log *log)
+{
+	const char *file = text_after(line, "restored log file \"");
+
+	if (file != NULL &&
+	    strspn(file, "0123456789ABCDEF") == WAL_ARCHIVE_NAME_MAX - 1) {
+		memcpy(log->last_wal, file, WAL_ARCHIVE_NAME_MAX - 1);
+		if (log->first_wal[0] == '\0' ||
+		    strcmp(log->last_wal, log->first_wal) < 0)
+			strcpy(log->first_wal, log->last_wal);
+	}
+	log->has_begun |=
+	    strstr(line, "starting point-in-time recovery") != NULL;
+	log->was_stopped |= strstr(line, " shutdown request") != NULL &&
+			    strstr(line, "received ") != NULL;
+}
+
+void
+restore_result_parse_line(const char *line, struct recovery_log *log)
+{
+	const char *target =
+	    text_after(line, "starting point-in-time recovery to ");
+	const char *stop = text_after(line, "recovery stopping");
+	const char *last =
+	    text_after(line, "last completed transaction was at log time ");
+	const char *done = text_after(line, "redo done at ");
+	char position[LSN_TEXT_MAX];
+
+	parse_error(line, log);
+	parse_progress(line, log);
+	if (target != NULL) {
+		log->target_s = restore_target_parse_time(target);
+		log->last_record.bytes = 0;
+	}
+	/* A later start replays only what the recovered server has written. */
+	if (done != NULL && log->last_record.bytes == 0 &&
+	    sscanf(done, "%17[0-9A-F/]", position) == 1)
+		log->last_record = lsn_of(position);
+	log->has_stopped |= stop != NULL;
+	if (stop != NULL && (stop = text_after(stop, ", time ")) != NULL)
+		log->stop_s = restore_target_parse_time(stop);
+	if (last != NULL)
+		snprintf(log->last_commit, sizeof(log->last_commit), "%.*s",
+		    (int)strspn(last, "0123456789-+:. "), last);
+}
+
+void
+restore_result_follow_log(
+    const struct instance *instance, struct recovery_log *log)
+{
+	struct owner_euid saved;
+	char line[4096];
+	FILE *file;
+	int fd;
+
+	if (!owner_euid_switch(instance, &saved))
+		return;
+	fd = small_file_open_regular(instance->datadir, RESTORE_RESULT_LOG);
+	owner_euid_restore(&saved);
+	if (fd < 0)
+		return;
+	file = fdopen(fd, "r");
+	if (file == NULL) {
+		close(fd);
+		return;
+	}
+	(void)fseeko(file, log->size, SEEK_SET);
+	/* A last line without a newline is parsed again by the next call. */
+	while (fgets(line, sizeof(line), file) != NULL) {
+		restore_result_parse_line(line, log);
+		if (!feof(file))
+			log->size = ftello(file);
+	}
+	(void)fclose(file);
+}
+
+void
+restore_result_read_log(
+    const struct instance *instance, struct recovery_log *ret_log)
+{
+	memset(ret_log, 0, sizeof(*ret_log));
+	restore_result_follow_log(instance, ret_log);
+}
+
+/* Returns false if restore_command names no directory. A directory that cannot
+ * be read counts as empty. */
+static bool
+read_archive(const struct restore *restore, const struct restore_target *target,
+    struct archived_wal *ret_archive)
+{
+	char directory[PATH_MAX];
+
+	*ret_archive = (struct archived_wal){ 0 };
+	if (!wal_archived_directory(target->command, directory))
+		return false;
+	(void)wal_archived_read(&restore->restored, directory, ret_archive);
+	return true;
+}
+
+time_t
+restore_result_next_restore(const struct restore *restore,
+    const struct restore_target *target, time_t time)
+{
+	const time_t last = restore->resource.restored_s;
+	struct archived_wal archive;
+	time_t noted;
+
+	if (time == 0)
+		return 0;
+	(void)read_archive(restore, target, &archive);
+	noted = wal_archived_restore_after(&archive, time);
+	wal_archived_done(&archive);
+	return last > time && (noted == 0 || last < noted) ? last : noted;
+}
+
+/*
+ * Checks whether the archive has WAL beyond the end of the recovery. Files
+ * newer than recovery.done do not count: it was written when the recovery
+ * began, and the primary may have archived more since.
+ */
+static bool
+observe_archive(const struct restore *restore, struct restore_result *result,
+    struct why *why)
+{
+	struct archived_wal archive;
+	struct control control;
+	struct stat st = { 0 };
+
+	if (!shutdown_control_read(&restore->restored,
+		moment_after(moment_now(), CONTROL_MS), &control, why))
+		return false;
+	(void)owner_file_stat(&restore->restored, DONE, &st);
+	result->facts.is_archive_empty =
+	    read_archive(restore, &result->target, &archive) &&
+	    wal_archived_is_empty(&archive);
+	result->facts.nbeyond = wal_archived_count_beyond(
+	    &archive, control.checkpoint, st.st_mtime);
+	wal_archived_done(&archive);
+	return true;
+}
+
+static void
+find_displaced(const struct restore *restore, struct restore_result *result)
+{
+	char directory[PATH_MAX];
+	struct archived_wal archive;
+	const struct wal_replayed replayed = { directory, &archive,
+		result->log.first_wal, result->log.last_wal,
+		result->facts.next_restore_s };
+
+	if (!wal_archived_directory(result->target.command, directory))
+		return;
+	(void)wal_archived_read(&restore->restored, directory, &archive);
+	(void)wal_displaced_find(
+	    &restore->restored, &replayed, result->facts.displaced);
+	wal_archived_done(&archive);
+}
+
+/*
+ * The server had no target, so its log only shows whether it has replayed all
+ * its WAL. It did not fetch the last file from the archive.
+ */
+static void
+take_cut(const struct wal_cut *cut, struct restore_result *result)
+{
+	const struct timespec commit = { cut->point.commit_us / MILLION,
+		cut->point.commit_us % MILLION * 1000 };
+	struct recovery_log *log = &result->log;
+
+	log->target_s = result->target.time;
+	log->has_stopped = false;
+	if (lsn_cmp(log->last_record, cut->point.last) != 0)
+		return;
+	log->has_stopped = cut->next_us != 0;
+	log->stop_s = cut->next_us / MILLION;
+	log->last_commit[0] = '\0';
+	if (cut->point.commit_us != 0)
+		(void)restore_time_text(commit, log->last_commit);
+	(void)wal_archive_name(
+	    (struct lsn){ cut->point.end.bytes - 1 }, log->last_wal);
+	if (log->first_wal[0] == '\0')
+		strcpy(log->first_wal, log->last_wal);
+	result->facts.is_clock_doubtful = cut->is_doubtful;
+	result->facts.nleft_out = cut->nleft_out;
+}
+
+bool
+restore_result_observe(const struct restore *restore,
+    struct restore_result *ret_result, struct why *why)
+{
+	static char text[CONF_FILE_MAX];
+	const struct instance *instance = &restore->restored;
+	struct reach_facts *facts = &ret_result->facts;
+	ssize_t n = owner_file_read(instance, DONE, text, sizeof(text));
+	struct wal_cut cut;
+
+	memset(ret_result, 0, sizeof(*ret_result));
+	restore_result_read_log(instance, &ret_result->log);
+	restore_verify_read_note(instance, &ret_result->damage);
+	/*
+	 * Without the log of gaussha restore, recovery.done is from an earlier
+	 * recovery.
+	 */
+	if (n == -ENOENT || !owner_file_exists(instance, RESTORE_RESULT_LOG))
+		return true;
+	if (n < 0)
+		return why_fail(why, DONE " in %.300s cannot be read: %s",
+		    instance->datadir, strerror((int)-n));
+	restore_target_parse(text, &ret_result->target);
+	ret_result->is_cut =
+	    restore_replay_read(instance, &ret_result->target, &cut);
+	if (ret_result->is_cut)
+		take_cut(&cut, ret_result);
+	facts->has_conf = true;
+	facts->has_target = ret_result->target.text[0] != '\0';
+	facts->has_stopped = ret_result->log.has_stopped;
+	facts->stop_s = ret_result->log.stop_s;
+	facts->next_restore_s = restore_result_next_restore(
+	    restore, &ret_result->target, ret_result->log.target_s);
+	ret_result->nprepared = restore_replay_count_prepared(instance);
+	find_displaced(restore, ret_result);
+	return facts->has_target || observe_archive(restore, ret_result, why);
+}
+
+void
+restore_result_print(const struct restore_result *result)
+{
+	const char *target = result->target.text;
+	const char *last = result->log.last_commit;
+
+	if (!result->facts.has_conf)
+		target =
+		    "the end of its own WAL, since it has no recovery.conf";
+	else if (!result->facts.has_target)
+		target = "the end of the archive, since recovery.conf has none";
+	language_line(stdout, "The target: %s", target);
+	if (last[0] == '\0')
+		language_line(
+		    stdout, "The last commit that was replayed: none");
+	else
+		language_line(
+		    stdout, "The last commit that was replayed: %s", last);
+	if (result->facts.has_stopped && !result->is_cut)
+		language_line(stdout,
+		    "warning: openGauss has chosen the end of this replay, which may include later two-phase commits and changes of MOT tables: check the rows");
+	if (result->nprepared > 0)
+		language_line(stdout,
+		    "Transactions that remain prepared: %u. Readers of their rows wait until you commit or roll them back: see pg_prepared_xacts.",
+		    result->nprepared);
+}

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * config.h - corosync's configuration as one plain value, which can be compared
+ * and passed between processes.
+ */
+#ifndef LINKS_CONFIG_H
+#define LINKS_CONFIG_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct sockaddr_storage;
+
+/* family is AF_INET or AF_INET6; 0 if there is no address. */
+struct address {
+	int family;
+	uint8_t bytes[16]; /* in network order; IPv4 uses the first four */
+};
+
+/*
+ * Parses an address such as "10.99.0.1". Returns false if the text is not an IP
+ * address.
+ */
+bool link_address_parse(const char *text, struct address *ret_address);
+
+/* Converts a socket address. family is 0 if it is neither IPv4 nor IPv6. */
+struct address link_address_of(const struct sockaddr_storage *at);
+
+/*
+ * The functions below find the address of a node on one of corosync's links.
+ * One link may use IPv4 and another one IPv6.
+ */
+
+/*
+ * Determines a link's address without a name server. text is the link's
+ * ringX_addr. reported is the address that corosync's configuration service
+ * returns for the link, with family 0 if none. That service reports all
+ * addresses in the family of the node's first link, so only its answer for the
+ * first link is reliable. Returns false if the name must be resolved.
+ */
+bool link_address_read(const char *text, bool is_first,
+    const struct address *reported, struct address *ret_address);
+
+/* Resolves a host name as corosync does. ip_version is the option
+ * totem.ip_version; "" for its default. Blocks. */
+bool link_address_resolve(
+    const char *name, const char *ip_version, struct address *ret_address);
+
+#define CONFIG_NODES_MAX     16
+#define CONFIG_ADDRESSES_MAX 8 /* one for each of corosync's links */
+#define CONFIG_ROWS_MAX      16
+#define CONFIG_NAME_MAX      64
+#define CONFIG_VALUE_MAX     256
+
+struct config_node {
+	uint32_t id;
+	char name[CONFIG_NAME_MAX]; /* from corosync.conf; "" if it has none */
+	unsigned votes;
+	unsigned naddresses;
+	struct address addresses[CONFIG_ADDRESSES_MAX];
+};
+
+struct config_row {
+	char name[CONFIG_NAME_MAX];
+	char value[CONFIG_VALUE_MAX];
+};
+
+struct config {
+	bool has_device; /* a quorum device of CONFIG_MODEL is configured */
+	unsigned device_votes;
+	uint32_t self; /* this node's id */
+	unsigned nnodes;
+	/* Ascending by id. nnodes also counts nodes that do not fit in here. */
+	struct config_node nodes[CONFIG_NODES_MAX];
+	/* The number of options in the section quorum.device.gateway. */
+	unsigned nrows;
+	struct config_row rows[CONFIG_ROWS_MAX];
+	/*
+	 * The name of the first option that is set and gives quorum to less
+	 * than a majority, such as two_node; "" if there is none.
+	 */
+	char not_exclusive[CONFIG_NAME_MAX];
+	bool waits_for_all;
+	unsigned timeout_ms, sync_timeout_ms; /* of the quorum device */
+	/*
+	 * For how many seconds a node may stall without a failover
+	 * (fencing/tolerance.h); 0: no such tolerance is configured.
+	 */
+	unsigned tolerance_s;
+	char key_file[CONFIG_VALUE_MAX]; /* "": corosync's default */
+};
+
+/* Returns the index in nodes[] of the node with this id, or CONFIG_NODES_MAX if
+ * there is none. */
+unsigned config_index(const struct config *config, uint32_t id);
+
+/* Returns true if this is an address of the node with this id. */
+bool config_has_address(
+    const struct config *config, uint32_t id, const struct address *address);
+
+/* Returns true if the configuration lists exactly these nodes, in this
+ * order. */
+bool config_lists(const struct config *config, const uint32_t *ids, unsigned n);
+
+bool config_equal(const struct config *a, const struct config *b);
+
+#endif

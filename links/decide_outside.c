@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "links/decide_outside.h"
+
+#include "lib/node_set.h"
+
+#define BIT(i) (UINT32_C(1) << (i))
+
+/* For each node, the set of nodes that can be in one ring with it. */
+struct link_reach {
+	uint32_t of[CONFIG_NODES_MAX];
+};
+
+/* Returns true if the two nodes may be in one ring. If one of them is already
+ * kept out, their link must be known to work. Otherwise it is enough that the
+ * link is not known to be broken. */
+static bool
+may_share(const struct outside_facts *facts, unsigned a, unsigned b)
+{
+	if ((facts->outside & (BIT(a) | BIT(b))) != 0)
+		return (facts->hears[a] & BIT(b)) != 0 &&
+		       (facts->hears[b] & BIT(a)) != 0;
+	return (facts->deaf[a] & BIT(b)) == 0 && (facts->deaf[b] & BIT(a)) == 0;
+}
+
+static void
+find_reach(const struct outside_facts *facts, struct link_reach *ret_reach)
+{
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		ret_reach->of[i] = BIT(i);
+		for (unsigned j = 0; j < facts->nnodes; j++)
+			if (j != i && may_share(facts, i, j))
+				ret_reach->of[i] |= BIT(j);
+	}
+}
+
+static bool
+is_group(uint32_t nodes, const struct link_reach *reach, unsigned nnodes)
+{
+	for (unsigned i = 0; i < nnodes; i++)
+		if ((nodes & BIT(i)) != 0 && (nodes & ~reach->of[i]) != 0)
+			return false;
+	return true;
+}
+
+static unsigned
+count_votes(const struct outside_facts *facts, uint32_t nodes)
+{
+	unsigned votes = 0;
+
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		if ((nodes & BIT(i)) != 0)
+			votes += facts->votes[i];
+	return votes;
+}
+
+static bool
+is_better(const struct outside_facts *facts, uint32_t a, uint32_t b)
+{
+	bool has_a = (a & facts->primaries) != 0;
+	bool has_b = (b & facts->primaries) != 0;
+	unsigned unfit_a = node_set_count(a & facts->unfit);
+	unsigned unfit_b = node_set_count(b & facts->unfit);
+
+	if (has_a != has_b)
+		return has_a;
+	if (node_set_count(a & facts->awaited) !=
+	    node_set_count(b & facts->awaited))
+		return node_set_count(a & facts->awaited) >
+		       node_set_count(b & facts->awaited);
+	if (count_votes(facts, a) != count_votes(facts, b))
+		return count_votes(facts, a) > count_votes(facts, b);
+	if (unfit_a != unfit_b)
+		return unfit_a < unfit_b;
+	return node_set_count(a & ~facts->outside) >
+	       node_set_count(b & ~facts->outside);
+}
+
+/* Returns the best group of nodes, or 0 if no group has the needed votes. */
+static uint32_t
+find_best(const struct outside_facts *facts, const struct link_reach *reach,
+    unsigned needed)
+{
+	uint32_t best = 0;
+
+	for (uint32_t nodes = facts->alive; nodes != 0;
+	     nodes = (nodes - 1) & facts->alive)
+		if (count_votes(facts, nodes) >= needed &&
+		    is_group(nodes, reach, facts->nnodes) &&
+		    (best == 0 || is_better(facts, nodes, best)))
+			best = nodes;
+	return best;
+}
+
+/* Returns true if a link between two neighbours in the ring is broken. The
+ * token passes from each member to the one with the next higher id, so the ring
+ * will break. */
+static bool
+is_about_to_break(
+    const struct outside_facts *facts, const struct link_reach *reach)
+{
+	uint32_t ring = facts->alive & ~facts->outside;
+
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		unsigned next = (i + 1) % facts->nnodes;
+
+		if ((ring & BIT(i)) == 0)
+			continue;
+		while ((ring & BIT(next)) == 0)
+			next = (next + 1) % facts->nnodes;
+		if ((reach->of[i] & BIT(next)) == 0)
+			return true;
+	}
+	return false;
+}
+
+/*
+ * Returns true if there is no primary, and none can be promoted without a
+ * living node that is kept out of the ring.
+ */
+static bool
+lacks_awaited(const struct outside_facts *facts)
+{
+	return facts->primaries == 0 &&
+	       (facts->awaited & facts->alive & facts->outside) != 0;
+}
+
+/*
+ * Returns the nodes that must remain outside the ring. An excluded node is let
+ * back in if it is alive and has working links to all nodes inside.
+ */
+static uint32_t
+remaining_outside(
+    const struct outside_facts *facts, const struct link_reach *reach)
+{
+	uint32_t outside = facts->outside;
+
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		if ((outside & facts->alive & BIT(i)) != 0 &&
+		    (facts->alive & ~outside & ~reach->of[i]) == 0)
+			outside &= ~BIT(i);
+	return outside;
+}
+
+uint32_t
+decide_outside(const struct outside_facts *facts)
+{
+	unsigned all = count_votes(facts, BIT(facts->nnodes) - 1);
+	uint32_t best = 0;
+	struct link_reach reach;
+
+	find_reach(facts, &reach);
+	if (is_group(facts->alive, &reach, facts->nnodes))
+		return facts->outside & ~facts->alive;
+	if (facts->has_lost_token || is_about_to_break(facts, &reach) ||
+	    lacks_awaited(facts))
+		best = find_best(facts, &reach, all / 2 + 1);
+	if (best == 0 && facts->may_halve)
+		best = find_best(facts, &reach, (all + 1) / 2);
+	if (best == 0)
+		return remaining_outside(facts, &reach);
+	return (facts->alive & ~best) | (facts->outside & ~facts->alive);
+}
+
+static unsigned
+votes_of_node(const struct link_watch *watch, const struct config_node *node)
+{
+	const struct link_order *order = &watch->order;
+
+	if (order->nelectors == 0)
+		return node->votes;
+	for (unsigned i = 0; i < order->nelectors; i++)
+		if (order->electors[i] == node->id)
+			return 1;
+	return 0;
+}
+
+static void
+add_alive(
+    const struct heartbeat *heartbeat, unsigned i, struct outside_facts *facts)
+{
+	facts->primaries |= (uint32_t)heartbeat->has_primary << i;
+	facts->awaited |= heartbeat->awaited;
+	facts->unfit |= (uint32_t)heartbeat->is_unfit << i;
+	facts->has_lost_token |= heartbeat->has_lost_token;
+}
+
+/*
+ * Returns true if all living nodes report whether their long packets arrive.
+ * GaussHA versions before 0.6.0 do not; they also ignore paths that lose long
+ * packets, and the member `awaited` of a heartbeat.
+ */
+static bool
+do_all_report_sizes(const struct heartbeats *heartbeats, uint32_t alive)
+{
+	for (unsigned i = 0; i < heartbeats->nnodes; i++)
+		if ((alive >> i & 1) != 0 &&
+		    !heartbeats->nodes[i].heartbeat.sizes.is_reported)
+			return false;
+	return true;
+}
+
+/*
+ * Returns true while any living node is still measuring the MTU of a path.
+ * Until all results are in, the first result may blame the wrong end of the
+ * path.
+ */
+static bool
+is_measuring(const struct heartbeats *heartbeats, uint32_t alive)
+{
+	for (unsigned i = 0; i < heartbeats->nnodes; i++)
+		if ((alive >> i & 1) != 0 &&
+		    (heartbeats->nodes[i].heartbeat.sizes.suspected & alive) !=
+			0)
+			return true;
+	return false;
+}
+
+/*
+ * Counts a link that loses long packets as broken, because it stalls the ring
+ * although the token passes. Corosync does not split a pair over such a link,
+ * as it would over a dead one. So may_halve is set to split the pair, if the
+ * quorum device lets one half continue.
+ */
+static void
+add_blocked(const struct link_watch *watch, struct outside_facts *facts)
+{
+	const struct config *config = &watch->corosync.config;
+
+	for (unsigned i = 0; i < facts->nnodes; i++) {
+		uint32_t blocked =
+		    watch->heartbeats.nodes[i].heartbeat.sizes.blocked &
+		    facts->alive;
+
+		if ((facts->alive >> i & 1) == 0 || blocked == 0)
+			continue;
+		facts->deaf[i] |= blocked;
+		facts->has_lost_token = true;
+		/*
+		 * Do not prefer a primary that is already kept out of the ring:
+		 * while its paths heal one by one, it must not displace a
+		 * healthy node.
+		 */
+		facts->primaries &=
+		    ~(facts->outside & (blocked | UINT32_C(1) << i));
+		facts->may_halve =
+		    config->has_device && config->device_votes > 0;
+	}
+}
+
+void
+outside_facts_gather(const struct link_watch *watch, struct moment now,
+    struct outside_facts *ret_facts)
+{
+	bool all_report = true;
+
+	*ret_facts = (struct outside_facts){ .nnodes = watch->heartbeats.nnodes,
+		.alive = heartbeats_alive(&watch->heartbeats, now),
+		.outside = watch->outside };
+	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++) {
+		const struct heartbeat *heartbeat =
+		    &watch->heartbeats.nodes[i].heartbeat;
+
+		ret_facts->votes[i] =
+		    votes_of_node(watch, &watch->corosync.config.nodes[i]);
+		ret_facts->deaf[i] = heartbeat->deaf;
+		ret_facts->hears[i] = heartbeat->hears;
+		if ((ret_facts->alive >> i & 1) == 0)
+			continue;
+		add_alive(heartbeat, i, ret_facts);
+		all_report &= heartbeat->reports_fitness;
+	}
+	/*
+	 * An older GaussHA version ignores which nodes cannot acknowledge
+	 * commits (`unfit`), and which former primaries a promotion needs
+	 * (`awaited`). All nodes must keep the same nodes out of the ring, so
+	 * ignore these facts here too while such a version runs.
+	 */
+	if (!all_report)
+		ret_facts->unfit = 0;
+	if (!do_all_report_sizes(&watch->heartbeats, ret_facts->alive))
+		ret_facts->awaited = 0;
+	else if (!is_measuring(&watch->heartbeats, ret_facts->alive))
+		add_blocked(watch, ret_facts);
+}

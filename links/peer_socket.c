@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "links/peer_socket.h"
+
+#include <errno.h>
+#include <netinet/in.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "lib/why.h"
+
+static socklen_t
+fill(const struct address *address, uint16_t port, struct sockaddr_storage *at)
+{
+	struct sockaddr_in *in = (struct sockaddr_in *)at;
+	struct sockaddr_in6 *in6 = (struct sockaddr_in6 *)at;
+
+	memset(at, 0, sizeof(*at));
+	at->ss_family = (sa_family_t)address->family;
+	if (address->family == AF_INET) {
+		in->sin_port = htons(port);
+		memcpy(&in->sin_addr, address->bytes, sizeof(in->sin_addr));
+		return sizeof(*in);
+	}
+	in6->sin6_port = htons(port);
+	memcpy(&in6->sin6_addr, address->bytes, sizeof(in6->sin6_addr));
+	return sizeof(*in6);
+}
+
+/* Opens the socket for one address, even if no interface has that address yet:
+ * its network may come up later. */
+static int
+open_link(const struct address *address, uint16_t port)
+{
+	int fd = socket(
+	    address->family, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	struct sockaddr_storage at;
+	socklen_t length = fill(address, port, &at);
+	const int on = 1;
+
+	if (fd < 0)
+		return -1;
+	(void)setsockopt(fd, IPPROTO_IP, IP_FREEBIND, &on, sizeof(on));
+	if (bind(fd, (struct sockaddr *)&at, length) == 0)
+		return fd;
+	close(fd);
+	return -1;
+}
+
+bool
+peer_socket_open(struct peer_socket *peer_socket,
+    const struct config_node *self, uint16_t port, struct why *why)
+{
+	bool is_open = false;
+
+	errno = EADDRNOTAVAIL;
+	*peer_socket =
+	    (struct peer_socket){ .port = port, .n = self->naddresses };
+	for (unsigned i = 0; i < peer_socket->n; i++) {
+		peer_socket->links[i].family = self->addresses[i].family;
+		peer_socket->links[i].fd = open_link(&self->addresses[i], port);
+		is_open |= peer_socket->links[i].fd >= 0;
+	}
+	if (is_open)
+		return true;
+	why_set(why, "UDP port %u cannot be opened: %s", (unsigned)port,
+	    strerror(errno));
+	peer_socket_close(peer_socket);
+	return false;
+}
+
+void
+peer_socket_close(struct peer_socket *peer_socket)
+{
+	for (unsigned i = 0; i < peer_socket->n; i++)
+		if (peer_socket->links[i].fd >= 0)
+			close(peer_socket->links[i].fd);
+	peer_socket->n = 0;
+}
+
+static int
+find_fd(const struct peer_socket *peer_socket, unsigned link, int family)
+{
+	if (link < peer_socket->n && peer_socket->links[link].fd >= 0 &&
+	    peer_socket->links[link].family == family)
+		return peer_socket->links[link].fd;
+	for (unsigned i = 0; i < peer_socket->n; i++)
+		if (peer_socket->links[i].fd >= 0 &&
+		    peer_socket->links[i].family == family)
+			return peer_socket->links[i].fd;
+	return -1;
+}
+
+void
+peer_socket_send(const struct peer_socket *peer_socket, unsigned link,
+    const struct address *to, const void *bytes, size_t nbytes)
+{
+	int fd = find_fd(peer_socket, link, to->family);
+	struct sockaddr_storage at;
+	socklen_t length = fill(to, peer_socket->port, &at);
+
+	if (fd >= 0)
+		(void)sendto(fd, bytes, nbytes, MSG_DONTWAIT | MSG_NOSIGNAL,
+		    (struct sockaddr *)&at, length);
+}
+
+/*
+ * The kernel reports an MTU only for a connected socket, so open a temporary
+ * one. Bind it to the link's source address, which may select the route.
+ */
+unsigned
+peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
+    const struct address *to)
+{
+	bool is_ipv4 = to->family == AF_INET;
+	struct sockaddr_storage at = { 0 };
+	socklen_t length = sizeof(at), size = sizeof(int);
+	int fd = find_fd(peer_socket, link, to->family), mtu = 0;
+	struct address from;
+
+	if (fd < 0 || getsockname(fd, (struct sockaddr *)&at, &length) != 0)
+		return 0;
+	from = link_address_of(&at);
+	fd = open_link(&from, 0);
+	if (fd < 0)
+		return 0;
+	length = fill(to, peer_socket->port, &at);
+	if (connect(fd, (struct sockaddr *)&at, length) == 0)
+		(void)getsockopt(fd, is_ipv4 ? IPPROTO_IP : IPPROTO_IPV6,
+		    is_ipv4 ? IP_MTU : IPV6_MTU, &mtu, &size);
+	close(fd);
+	return (unsigned)mtu;
+}
+
+enum packet_origin
+peer_socket_receive(
+    int fd, void *bytes, size_t size, size_t *ret_n, struct address *ret_from)
+{
+	struct sockaddr_storage at = { 0 };
+	socklen_t length = sizeof(at);
+	ssize_t n = recvfrom(
+	    fd, bytes, size, MSG_DONTWAIT, (struct sockaddr *)&at, &length);
+
+	*ret_from = link_address_of(&at);
+	*ret_n = n > 0 ? (size_t)n : 0;
+	if (n < 0 && errno == EAGAIN)
+		return PACKET_NONE;
+	/* Any other error concerns an earlier send, so continue with the next
+	 * packet. */
+	return n > 0 ? PACKET_OURS : PACKET_FOREIGN;
+}

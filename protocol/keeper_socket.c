@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "protocol/keeper_socket.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/random.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/time.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "gauss/files/small_file.h"
+#include "lib/own_files.h"
+
+#define FILE_NAME "keeper.socket"
+
+bool
+keeper_socket_read_second(char name[KEEPER_SOCKET_NAME_MAX])
+{
+	return small_file_read(OWN_DIRECTORY_RUN, FILE_NAME, name,
+		   KEEPER_SOCKET_NAME_MAX) > 0;
+}
+
+int
+keeper_socket_choose_second(char name[KEEPER_SOCKET_NAME_MAX])
+{
+	uint64_t number;
+
+	if (getrandom(&number, sizeof(number), 0) != sizeof(number))
+		return -errno;
+	snprintf(name, KEEPER_SOCKET_NAME_MAX,
+	    KEEPER_SOCKET_USUAL "-%016" PRIx64, number);
+	return 0;
+}
+
+int
+keeper_socket_write_second(const char *name)
+{
+	/* The file is readable by all users, because clients may run without
+	 * root's rights. */
+	const struct stat like = { .st_mode = S_IFREG | 0644 };
+	int error = own_directory_make(OWN_DIRECTORY_RUN);
+
+	return error != 0 ? error
+			  : small_file_write_like(OWN_DIRECTORY_RUN, FILE_NAME,
+				name, strlen(name), &like);
+}
+
+void
+keeper_socket_remove_second(void)
+{
+	(void)small_file_remove(OWN_DIRECTORY_RUN, FILE_NAME);
+}
+
+#define TIMEOUT_S 5
+
+static ssize_t
+receive(int fd, const struct sockaddr_un *address, char *text, size_t size)
+{
+	const struct timeval timeout = { .tv_sec = TIMEOUT_S };
+	ssize_t n;
+
+	/*
+	 * Both timeouts are needed: connect() blocks while the socket's listen
+	 * queue is full, and SO_SNDTIMEO limits that.
+	 */
+	if (setsockopt(
+		fd, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof(timeout)) != 0 ||
+	    setsockopt(
+		fd, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof(timeout)) != 0)
+		return -errno;
+	if (connect(fd, (const struct sockaddr *)address, sizeof(*address)) !=
+	    0)
+		return errno == EAGAIN ? 0 : -errno;
+	n = recv(fd, text, size - 1, 0);
+	return n > 0 ? n : 0;
+}
+
+static ssize_t
+read_socket(const struct sockaddr_un *address, char *text, size_t size)
+{
+	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0);
+	ssize_t n;
+
+	if (fd < 0)
+		return -errno;
+	n = receive(fd, address, text, size);
+	close(fd);
+	text[n > 0 ? n : 0] = '\0';
+	return n;
+}
+
+ssize_t
+keeper_socket_read_status(char *text, size_t size)
+{
+	static const struct sockaddr_un health = { AF_UNIX,
+		STATUS_SOCKET_HEALTH_PATH };
+	static const struct sockaddr_un common = { AF_UNIX,
+		STATUS_SOCKET_PATH };
+	ssize_t n = read_socket(&health, text, size);
+
+	return n >= 0 ? n : read_socket(&common, text, size);
+}
+
+ssize_t
+keeper_socket_read_history(char *text, size_t size)
+{
+	static const struct sockaddr_un history = { AF_UNIX,
+		STATUS_SOCKET_HISTORY_PATH };
+
+	return read_socket(&history, text, size);
+}

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "protocol/remote_command.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "cpg/silent_keeper.h"
+#include "lib/run.h"
+#include "lib/why.h"
+#include "lib/wire.h"
+
+#define OUTPUT_MAX ((size_t)4 * 1024 * 1024)
+
+static const struct {
+	const char *argv[8];
+	int64_t timeout_ms;
+} commands[] = {
+	[REMOTE_COMMAND_CHECK] = { { "gaussha", "check", "--local", "--json" },
+	    120000 },
+	[REMOTE_COMMAND_UPGRADE_REPORT] = { { "gaussha", "upgrade-node" },
+	    30000 },
+	[REMOTE_COMMAND_UPGRADE_TASK] = { { "gaussha", "upgrade-node" },
+	    14400000 },
+	[REMOTE_COMMAND_SETTINGS] = { { "gaussha", "settings-part" }, 120000 },
+	[REMOTE_COMMAND_SETTINGS_LIST] = { { "gaussha", "settings-part" },
+	    8000 },
+	[REMOTE_COMMAND_TOLERATE] = { { "gaussha", "tolerate-part" }, 90000 },
+};
+
+/*
+ * The call is appended to the packet SILENT_KEEPER_KIND_HERE, by which a keeper
+ * shows that it is alive. Older keepers ignore the extra data, but would log a
+ * new kind of packet as unreadable.
+ */
+size_t
+remote_command_put(
+    unsigned char *buf, size_t size, const struct remote_call *call)
+{
+	struct wire_out out =
+	    wire_begin(buf, size, SILENT_KEEPER_KIND_HERE, WIRE_NO_DATABASE);
+
+	wire_put(&out, call->node, 4);
+	wire_put(&out, call->id, 4);
+	wire_put(&out, call->command, 4);
+	return wire_end(&out);
+}
+
+bool
+remote_command_get(
+    const struct wire_packet *packet, struct remote_call *ret_call)
+{
+	struct wire_in in = packet->in;
+
+	ret_call->node = (uint32_t)wire_get(&in, 4);
+	ret_call->id = (uint32_t)wire_get(&in, 4);
+	ret_call->command = (uint32_t)wire_get(&in, 4);
+	return packet->kind == SILENT_KEEPER_KIND_HERE && wire_is_read(&in);
+}
+
+int64_t
+remote_command_timeout_ms(uint32_t command)
+{
+	if (command / REMOTE_COMMAND_ENVELOPE == 1)
+		return (int64_t)(command % REMOTE_COMMAND_ENVELOPE) * 1000;
+	return command < sizeof(commands) / sizeof(commands[0])
+		   ? commands[command].timeout_ms
+		   : 0;
+}
+
+static int
+make_file(const void *bytes, size_t n, struct why *why)
+{
+	int fd = memfd_create("gaussha-remote", MFD_CLOEXEC);
+
+	if (fd >= 0 && pwrite(fd, bytes, n, 0) == (ssize_t)n)
+		return fd;
+	why_set(why, "cannot create a file in memory: %s", strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	return -1;
+}
+
+static int
+run_to_file(struct run *tool, struct why *why)
+{
+	char *result = malloc(1 + OUTPUT_MAX);
+	int fd = -1;
+
+	if (result == NULL) {
+		why_set(why, "out of memory");
+		return -1;
+	}
+	tool->buffer = result + 1;
+	tool->buffer_size = OUTPUT_MAX;
+	if (run(tool, why) || tool->exit_status > 0) {
+		result[0] = (char)tool->exit_status;
+		fd = make_file(result, 1 + tool->noutput, why);
+	}
+	free(result);
+	return fd;
+}
+
+int
+remote_command_run(
+    uint32_t command, const void *input, size_t ninput, struct why *why)
+{
+	static const char *const envelope[] = { "gaussha",
+		REMOTE_COMMAND_SUBCOMMAND, NULL };
+	int64_t timeout_ms = remote_command_timeout_ms(command);
+	struct run tool = { .ends_descendants = true };
+	int fd;
+
+	if (timeout_ms == 0) {
+		why_set(why, "its GaussHA %s " REMOTE_COMMAND_UNKNOWN,
+		    GAUSSHA_VERSION);
+		return -1;
+	}
+	tool.argv = command >= REMOTE_COMMAND_ENVELOPE ? envelope
+						       : commands[command].argv;
+	tool.deadline = moment_after(moment_now(), timeout_ms);
+	tool.input_fd = make_file(input, ninput, why);
+	if (tool.input_fd < 0)
+		return -1;
+	fd = run_to_file(&tool, why);
+	close(tool.input_fd);
+	return fd;
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "protocol/repairer_file.h"
+
+#include <fcntl.h>
+#include <limits.h>
+#include <poll.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#define TRY_AGAIN_MS 5
+
+static struct flock
+range_of_lock(enum repairer_lock lock, short type)
+{
+	return (struct flock){ .l_type = type,
+		.l_whence = SEEK_SET,
+		.l_start = lock,
+		.l_len = 1 };
+}
+
+bool
+repairer_file_lock(int fd, enum repairer_lock lock, struct moment deadline)
+{
+	struct flock range = range_of_lock(lock, F_WRLCK);
+
+	while (fcntl(fd, F_SETLK, &range) != 0) {
+		if (moment_left_ms(deadline, moment_now()) == 0)
+			return false;
+		(void)poll(NULL, 0, TRY_AGAIN_MS);
+	}
+	return true;
+}
+
+void
+repairer_file_unlock(int fd, enum repairer_lock lock)
+{
+	struct flock range = range_of_lock(lock, F_UNLCK);
+
+	(void)fcntl(fd, F_SETLK, &range);
+}
+
+void
+repairer_file_signal(int fd, int number)
+{
+	struct flock range = range_of_lock(REPAIRER_LIVES, F_WRLCK);
+
+	if (fcntl(fd, F_GETLK, &range) == 0 && range.l_type != F_UNLCK &&
+	    range.l_pid > 1)
+		(void)kill(range.l_pid, number);
+}
+
+void
+repairer_file_wake(const char *directory, const char *resource)
+{
+	char path[PATH_MAX];
+	int fd;
+
+	snprintf(
+	    path, sizeof(path), "%s/%s." REPAIRER_FILE, directory, resource);
+	fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
+	if (fd < 0)
+		return;
+	repairer_file_signal(fd, REPAIRER_WAKE);
+	close(fd);
+}

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "quorumd/keeper_worker.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "lib/worker.h"
+#include "protocol/client.h"
+
+#define ASK_MS 1000
+
+static void
+put_foreign(const struct qdevice_foreign *foreign, char *ret_text, size_t size)
+{
+	const uint8_t *mac = foreign->mac;
+
+	ret_text[0] = '\0';
+	if (foreign->node != 0)
+		snprintf(ret_text, size, "%u %02x:%02x:%02x:%02x:%02x:%02x",
+		    foreign->node, mac[0], mac[1], mac[2], mac[3], mac[4],
+		    mac[5]);
+}
+
+void
+keeper_worker_main(int fd)
+{
+	static struct keeper_worker_question question;
+	static struct request request;
+	static struct answer answer;
+	ssize_t n;
+
+	for (;;) {
+		struct keeper_worker_answer result = { .ok = false };
+
+		do
+			n = recv(fd, &question, sizeof(question), 0);
+		while (n < 0 && errno == EINTR);
+		if (n != (ssize_t)sizeof(question))
+			_exit(0);
+		untrusted_read_flag(&question.vote.may_act);
+		untrusted_read_flag(&question.vote.has_gateway);
+		request.vote = question.vote;
+		request.evidence = question.evidence;
+		put_foreign(&question.foreign, request.foreign_host,
+		    sizeof(request.foreign_host));
+		request.kind = REQUEST_VOTE_STATUS;
+		/*
+		 * Take the time before the request, so that the lease
+		 * acknowledgements that the keeper reports seem a little older
+		 * than they are, which is the safe side.
+		 */
+		result.at = moment_now();
+		result.ok =
+		    client_ask(&request, moment_after(moment_now(), ASK_MS),
+			&answer, NULL, 0, &result.why) == CLIENT_ANSWERED &&
+		    answer.kind == ANSWER_DONE;
+		if (result.ok)
+			result.qdevice = answer.qdevice;
+		else if (result.why.text[0] == '\0')
+			result.why = answer.why;
+		if (send(fd, &result, sizeof(result), MSG_NOSIGNAL) < 0)
+			_exit(0);
+	}
+}
+
+void
+keeper_worker_leave(struct keeper_worker *worker)
+{
+	if (worker->fd >= 0)
+		(void)close(worker->fd);
+	worker->fd = -1;
+}
+
+bool
+keeper_worker_ask(
+    struct keeper_worker *worker, const struct keeper_worker_question *question)
+{
+	return worker_send(worker->fd, question, sizeof(*question));
+}
+
+enum worker_result
+keeper_worker_receive(
+    struct keeper_worker *worker, struct keeper_worker_answer *ret_answer)
+{
+	return worker_receive(worker->fd, ret_answer, sizeof(*ret_answer));
+}

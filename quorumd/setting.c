@@ -1,0 +1,299 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "quorumd/setting.h"
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <string.h>
+
+#include "lib/text.h"
+#include "links/secret.h"
+#include "ocf/param.h"
+
+/*
+ * These are the options of the quorum device in corosync.conf, section quorum {
+ * device { gateway { ... } } }.
+ */
+
+struct quorum_params {
+	const char *address; /* of the gateways, separated by blanks */
+	/* How many gateways must answer; 0: more than half. */
+	unsigned needed;
+	unsigned interval_ms;
+	unsigned tries_up, tries_down;
+	const char *interface;
+	unsigned port;
+	const char *relay;
+	bool single;
+	const char *life;
+	unsigned decision_timeout_ms;
+	const char *key_file;
+};
+
+extern const struct param quorum_params_rows[];
+extern const unsigned quorum_params_nrows;
+
+#define AT(field) .offset = offsetof(struct quorum_params, field)
+
+const struct param quorum_params_rows[] = {
+	{ .name = "address",
+	    .type = PARAM_TEXT,
+	    AT(address),
+	    .brief = "the gateways' addresses",
+	    .advice = "One or more IPv4 or IPv6 addresses, separated by "
+		      "blanks.  They must be routers that both halves of the "
+		      "cluster would lose in the same way as their clients "
+		      "do." },
+	{ .name = "needed",
+	    .type = PARAM_COUNT,
+	    AT(needed),
+	    .fallback = "0",
+	    .min = 0,
+	    .max = 8,
+	    .brief = "how many of them must answer",
+	    .advice = "0 stands for more than half.  Fewer than that is "
+		      "refused: two halves could then each have enough." },
+	{ .name = "interval_ms",
+	    .type = PARAM_COUNT,
+	    AT(interval_ms),
+	    .fallback = "300",
+	    .min = 50,
+	    .max = 5000,
+	    .brief = "milliseconds between two pings",
+	    .advice = "What is not answered by the next ping is missed." },
+	{ .name = "tries_up",
+	    .type = PARAM_COUNT,
+	    AT(tries_up),
+	    .fallback = "2",
+	    .min = 1,
+	    .max = 20,
+	    .brief = "answers in a row that make a gateway good",
+	    .advice = "" },
+	{ .name = "tries_down",
+	    .type = PARAM_COUNT,
+	    AT(tries_down),
+	    .fallback = "3",
+	    .min = 1,
+	    .max = 20,
+	    .brief = "misses in a row that make a gateway bad",
+	    .advice = "tries_down times interval_ms should be less than the "
+		      "time after which corosync gives up a node: the answer "
+		      "is looked up then, and not sought." },
+	{ .name = "interface",
+	    .type = PARAM_TEXT,
+	    AT(interface),
+	    .fallback = "",
+	    .brief = "the interface that pings leave by",
+	    .advice = "By default the one with a route." },
+	{ .name = "port",
+	    .type = PARAM_COUNT,
+	    AT(port),
+	    .fallback = "5415",
+	    .min = 1,
+	    .max = 65535,
+	    .brief = "the UDP port of the messages between the nodes",
+	    .advice = "The same on all nodes, and open between them." },
+	{ .name = "relay",
+	    .type = PARAM_CHOICE,
+	    AT(relay),
+	    .fallback = "on",
+	    .choices = "on off required",
+	    .brief = "whether messages are also sent through the gateway",
+	    .advice =
+		"on: also to the gateway's hardware address, so that it "
+		"routes them back to the other node.  required means on." },
+	{ .name = "single",
+	    .type = PARAM_FLAG,
+	    AT(single),
+	    .fallback = "no",
+	    .brief = "whether the gateway is one device",
+	    .advice = "yes declares that it cannot answer on both sides of a "
+		      "split.  Then either half of the nodes may continue when "
+		      "the other is silent." },
+	{ .name = "life",
+	    .type = PARAM_CHOICE,
+	    AT(life),
+	    .fallback = "any",
+	    .choices = "any signed",
+	    .brief = "which answers prove that a missing node lives",
+	    .advice =
+		"any: also pings and ARP, which any host of the network "
+		"can answer in its name; then the survivor gets no vote.  "
+		"signed: only messages with the nodes' key, if they "
+		"came until the node was lost." },
+	{ .name = "decision_timeout_ms",
+	    .type = PARAM_COUNT,
+	    AT(decision_timeout_ms),
+	    .fallback = "500",
+	    .min = 50,
+	    .max = 2000,
+	    .brief = "how long an answer may take when life must be looked for",
+	    .advice = "Corosync holds the cluster still meanwhile." },
+	{ .name = "key_file",
+	    .type = PARAM_TEXT,
+	    AT(key_file),
+	    .fallback = "",
+	    .brief = "the secret that all nodes share",
+	    .advice = "By default corosync's own, /etc/corosync/authkey." },
+};
+
+const unsigned quorum_params_nrows =
+    sizeof(quorum_params_rows) / sizeof(quorum_params_rows[0]);
+
+#define BLANKS        " \t,"
+#define SYNC_LEAST_MS 1000
+#define SYNC_MOST_MS  3000
+
+/* The configuration in which look_up() searches. A variable, because
+ * param_read() passes only the name. */
+static const struct config *looked_up;
+
+static const char *
+look_up(const char *name)
+{
+	for (unsigned i = 0; i < looked_up->nrows; i++)
+		if (strcmp(looked_up->rows[i].name, name) == 0)
+			return looked_up->rows[i].value;
+	return NULL;
+}
+
+static void
+set_error(struct setting *setting, const char *sentence)
+{
+	if (setting->error.text[0] == '\0')
+		why_set(&setting->error, "%s", sentence);
+}
+
+static void
+read_gateways(const char *text, struct setting *setting)
+{
+	char copy[CONFIG_VALUE_MAX], *rest = copy, *word;
+
+	TEXT_COPY(copy, text);
+	while ((word = strsep(&rest, BLANKS)) != NULL) {
+		struct address address;
+
+		if (word[0] == '\0')
+			continue;
+		if (!link_address_parse(word, &address)) {
+			why_set(&setting->error,
+			    "the gateway's address \"%s\" is neither IPv4 nor "
+			    "IPv6",
+			    word);
+			continue;
+		}
+		if (setting->ngateways == SETTING_GATEWAYS_MAX) {
+			set_error(
+			    setting, "there are more than eight gateways");
+			return;
+		}
+		setting->gateways[setting->ngateways++] = address;
+	}
+	if (setting->ngateways == 0)
+		set_error(setting, "no gateway is given: "
+				   "quorum.device.gateway.address");
+}
+
+/* Warns about unknown options: a misspelt one would go unnoticed. */
+static void
+warn_of_unknown_options(const struct config *config, struct setting *setting)
+{
+	for (unsigned i = 0; i < config->nrows; i++) {
+		bool is_known = false;
+
+		for (unsigned j = 0; j < quorum_params_nrows; j++)
+			if (strcmp(config->rows[i].name,
+				quorum_params_rows[j].name) == 0)
+				is_known = true;
+		if (!is_known)
+			why_set(&setting->warning,
+			    "quorum.device.gateway.%s means nothing",
+			    config->rows[i].name);
+	}
+}
+
+static void
+read_params(const struct config *config, struct setting *setting)
+{
+	struct quorum_params params;
+	struct why why = { "" };
+
+	looked_up = config;
+	if (!param_read_what_fits(quorum_params_rows, quorum_params_nrows,
+		look_up, &params, sizeof(params), &why)) {
+		why_set(&setting->error, "quorum.device.gateway: %s", why.text);
+		return;
+	}
+	if (why.text[0] != '\0')
+		why_set(&setting->error, "quorum.device.gateway: %s", why.text);
+	read_gateways(params.address, setting);
+	setting->needed =
+	    ping_gateways_needed(setting->ngateways, params.needed);
+	if (params.needed != 0 && params.needed != setting->needed)
+		set_error(setting,
+		    "quorum.device.gateway.needed must be more than half of "
+		    "the gateways, or two halves could each have enough");
+	if (setting->needed > setting->ngateways && setting->ngateways > 0)
+		set_error(setting, "quorum.device.gateway.needed is more than "
+				   "there are gateways");
+	setting->rules = (struct gateway_rules){ params.interval_ms,
+		params.tries_up, params.tries_down };
+	TEXT_COPY(setting->interface, params.interface);
+	setting->port = (uint16_t)params.port;
+	setting->relays = strcmp(params.relay, "off") != 0;
+	setting->is_single = params.single;
+	setting->only_signed = strcmp(params.life, "signed") == 0;
+	setting->decision_ms = params.decision_timeout_ms;
+	if (params.key_file[0] != '\0')
+		TEXT_COPY(setting->key_file, params.key_file);
+}
+
+static void
+check_quorum(const struct config *config, struct setting *setting)
+{
+	if (config->not_exclusive[0] != '\0') {
+		why_set(&setting->error,
+		    "corosync.conf has %s, which lets less than a majority act",
+		    config->not_exclusive);
+		return;
+	}
+	if (config->device_votes > 1)
+		set_error(setting, "the device has more than one vote: "
+				   "quorum.device.votes must be 1");
+	if (config->nnodes > CONFIG_NODES_MAX)
+		set_error(setting, "there are more than sixteen nodes");
+	for (unsigned i = 0; i < config->nnodes && i < CONFIG_NODES_MAX; i++)
+		if (config->nodes[i].votes != 1)
+			set_error(setting, "every node must have one vote");
+}
+
+static void
+remark_on_times(const struct config *config, struct setting *setting)
+{
+	if (config->waits_for_all)
+		why_set(&setting->warning,
+		    "quorum.wait_for_all should be 0: it stops healthy "
+		    "majorities");
+	if (config->sync_timeout_ms < SYNC_LEAST_MS ||
+	    config->sync_timeout_ms > SYNC_MOST_MS)
+		why_set(&setting->warning,
+		    "quorum.device.sync_timeout is %u ms and should be %d to "
+		    "%d: a device that hangs holds the cluster that long",
+		    config->sync_timeout_ms, SYNC_LEAST_MS, SYNC_MOST_MS);
+}
+
+void
+setting_read(const struct config *config, struct setting *ret_setting)
+{
+	struct setting *setting = ret_setting;
+
+	memset(setting, 0, sizeof(*setting));
+	setting->rules = (struct gateway_rules){ 300, 2, 3 };
+	setting->port = 5415;
+	setting->decision_ms = 500;
+	TEXT_COPY(setting->key_file,
+	    config->key_file[0] != '\0' ? config->key_file : SECRET_FILE);
+	read_params(config, setting);
+	check_quorum(config, setting);
+	remark_on_times(config, setting);
+	warn_of_unknown_options(config, setting);
+}
