@@ -30,7 +30,7 @@ MAY_INCLUDE = {
     "backup/": f"{BASE} cpg/ protocol/ cli/",
 }
 
-# The only files that may include a foreign header.
+# The only files or folders that may include a foreign header.
 LIBRARY_USERS = {
     "libpq-fe.h": "gauss/sessions/libpq.h",
     "libxml/": "ocf/metadata.c ocf/xpath.c cli/cluster/xml.c cli/cluster/xml.h",
@@ -46,6 +46,8 @@ LIBRARY_USERS = {
     "linux/if_packet.h": "agents/vip/packet.c quorumd/ether.c",
     "linux/filter.h": "agents/vip/packet.c",
     "linux/watchdog.h": "fencing/watchdog.c",
+    "glib": "cli/ backup/",
+    "gio/": "cli/ backup/",
     "openssl/": "lib/sha256.c lib/certificate.c cli/tls/authority.c",
 }
 
@@ -81,10 +83,11 @@ RELEASED_KEY = "objection"
 C_TEXTS = re.compile(r"""/\*.*?\*/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])'""", re.DOTALL)
 PYTHON_TEXTS = re.compile(r"""#[^\n]*|("{3}|'{3}|"|')(?:\\.|[^\\])*?\1""", re.DOTALL)
 
-# What a decision may use of the C library and the compiler.  abort() changes no result.
+# What a decision may use of the C library, GLib and the compiler.  abort() changes no result.
 PURE = re.compile(r"(__|__isoc\d+_)?(mem[a-z]+|st[rp](?!ftime|n?dup|tok$)[a-z_]+|v?snprintf|sscanf|qsort"
                   r"|atoi|fnmatch|popcount[sd]i2"
                   r"|inet_(aton|pton|ntop)|[hn]to[hn][ls]|to(lower|upper)|ctype_\w+|errno_location"
+                  r"|g_(string|ptr_array|array|ascii|utf8|unichar)_\w+|g_str[a-z_]+|g_(malloc0?(_n)?|free)"
                   r"|abort|stack_chk_\w+)(_chk)?|_GLOBAL_OFFSET_TABLE_")
 # Shows a formatted text to the command's translator.  It returns nothing and changes
 # no argument, and the daemons have no translator.
@@ -135,7 +138,7 @@ def check_includes():
 def check_libraries():
     for source, header in included("<"):
         for library, users in LIBRARY_USERS.items():
-            if header.startswith(library) and source not in users.split():
+            if header.startswith(library) and not source.startswith(tuple(users.split())):
                 yield f"{source}: only {users} may include <{header}>"
 
 
