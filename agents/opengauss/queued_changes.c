@@ -6,11 +6,13 @@
 #include <unistd.h>
 
 #include "gauss/files/small_file.h"
+#include "lib/json.h"
 #include "lib/log.h"
 #include "lib/run.h"
 #include "lib/run_file.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+#include "protocol/remote_command.h"
 
 /*
  * Only this much of the CIB's file is read: the nodes come before the
@@ -18,6 +20,24 @@
  */
 #define CIB_HEAD_MAX (1024 * 1024)
 #define SHARE        30 /* percentage of the time left */
+
+/* Writes the request in the format of cli/remote/envelope.h. */
+static bool
+write_request(int fd, const char *resource, const char *node)
+{
+	char text[1024];
+	struct json json = json_begin(text, sizeof(text));
+
+	json_open(&json, NULL, '{');
+	json_text(&json, "command", "settings-change");
+	json_open(&json, "arguments", '{');
+	json_text(&json, "verb", "apply");
+	json_text(&json, "database", resource);
+	json_text(&json, "node", node);
+	json_close(&json, '}');
+	json_close(&json, '}');
+	return json.ok && dprintf(fd, "%s", text) > 0;
+}
 
 /*
  * Prepares the call of the program gaussha that applies the queued changes.
@@ -28,7 +48,8 @@
 static bool
 prepare_run(const char *resource, struct moment deadline, struct run *ret_run)
 {
-	static const char *const argv[] = { "gaussha", "settings-part", NULL };
+	static const char *const argv[] = { "gaussha",
+		REMOTE_COMMAND_SUBCOMMAND, NULL };
 	static char cib[CIB_HEAD_MAX];
 	char node[NODE_NAME_MAX], prefix[ATTRIBUTE_MAX];
 	int fd;
@@ -47,8 +68,7 @@ prepare_run(const char *resource, struct moment deadline, struct run *ret_run)
 	*ret_run = (struct run){ .argv = argv,
 		.input_fd = fd,
 		.deadline = moment_share(deadline, moment_now(), SHARE) };
-	if (ftruncate(fd, 0) == 0 &&
-	    dprintf(fd, "apply %s %s\n", resource, node) > 0 &&
+	if (ftruncate(fd, 0) == 0 && write_request(fd, resource, node) &&
 	    lseek(fd, 0, SEEK_SET) == 0)
 		return true;
 	close(fd);
