@@ -459,15 +459,40 @@ print_service(struct json *json, const struct peers *peers,
 	json_close(json, '}');
 }
 
+static enum severity
+weight_of(const struct finding *finding)
+{
+	return finding->is_accepted ? SEVERITY_OK : finding->severity;
+}
+
+/* Shortens the list to `most` findings. The least severe ones go first, and
+ * among those the last. */
+static void
+shorten_findings(struct findings *findings, unsigned most)
+{
+	struct finding *list = findings->list;
+
+	while (findings->n > most) {
+		unsigned least = 0;
+
+		for (unsigned i = 1; i < findings->n; i++)
+			if (weight_of(&list[i]) <= weight_of(&list[least]))
+				least = i;
+		memmove(&list[least], &list[least + 1],
+		    (--findings->n - least) * sizeof(list[0]));
+	}
+}
+
 static void
 print_database(struct json *json, const struct database *database,
-    bool has_findings, struct moment now)
+    unsigned most_findings, struct moment now)
 {
 	static struct forecast_facts forecast;
 	static struct findings findings;
 
 	forecast_facts_gather(database, now, &forecast);
 	diagnosis_make(database, now, &findings);
+	shorten_findings(&findings, most_findings);
 	json_open(json, NULL, '{');
 	json_text(json, "name", database->name);
 	json_flag(json, "registered", database->is_registered);
@@ -479,8 +504,7 @@ print_database(struct json *json, const struct database *database,
 	print_last_promotion(json, database);
 	print_forecast(json, database, &forecast, now);
 	silence_status_print(json, database, now);
-	if (has_findings)
-		findings_json_print(json, &findings);
+	findings_json_print(json, &findings);
 	findings_json_print_remarks(json, &findings);
 	loss_status_print(json, database, &forecast, now);
 	print_monitor(json, database, now);
@@ -516,8 +540,8 @@ finish_json(struct json *json)
 }
 
 static struct json
-print_status(struct keeper *keeper, const char *database, bool has_findings,
-    struct moment now, char *text, size_t size)
+print_status(struct keeper *keeper, const char *database,
+    unsigned most_findings, struct moment now, char *text, size_t size)
 {
 	struct json json = json_begin(text, size);
 	const struct database *first = databases_at(keeper, 0), *one;
@@ -534,24 +558,26 @@ print_status(struct keeper *keeper, const char *database, bool has_findings,
 	json_open(&json, "databases", '[');
 	for (unsigned i = 0; (one = databases_at(keeper, i)) != NULL; i++)
 		if (is_selected(database, one))
-			print_database(&json, one, has_findings, now);
+			print_database(&json, one, most_findings, now);
 	json_close(&json, ']');
 	json_close(&json, '}');
 	return json;
 }
 
 /* The size of an answer is limited. If the status does not fit, it is printed
- * again without "findings"; commands then use the older keys "remarks" and
- * "warnings". */
+ * again with fewer findings. */
 size_t
 status_json_print(struct keeper *keeper, const char *database,
     struct moment now, char *text, size_t size)
 {
+	unsigned most = FINDINGS_MAX;
 	struct json json =
-	    print_status(keeper, database, true, now, text, size);
+	    print_status(keeper, database, most, now, text, size);
 
-	if (!json.ok)
-		json = print_status(keeper, database, false, now, text, size);
+	while (!json.ok && most > 1) {
+		most = most * 3 / 4;
+		json = print_status(keeper, database, most, now, text, size);
+	}
 	return finish_json(&json);
 }
 

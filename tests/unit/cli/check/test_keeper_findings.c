@@ -87,9 +87,8 @@ a_failing_archive_is_a_fault(void)
 	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 1);
 }
 
-/* That is also the status of a keeper before 0.7.0. */
 static void
-a_status_without_the_list_has_the_same_faults_and_warnings(void)
+a_status_that_overflows_keeps_the_faults(void)
 {
 	static struct findings listed;
 	size_t n;
@@ -108,20 +107,9 @@ a_status_without_the_list_has_the_same_faults_and_warnings(void)
 	CHECK_EQ(findings_count(&listed, SEVERITY_FAULT), 6);
 	CHECK_EQ(findings_count(&listed, SEVERITY_WARNING), 2);
 	run_check(n - 1);
-	CHECK_LACKS(text, "\"findings\"");
-	CHECK_EQ(findings.n, listed.n);
-	for (unsigned i = 0; i < listed.n; i++) {
-		const struct finding *a = &listed.list[i];
-		bool is_there = false;
-
-		for (const struct finding *b = findings.list;
-		     b < findings.list + findings.n; b++)
-			is_there |= a->severity == b->severity &&
-				    strcmp(a->subject, b->subject) == 0 &&
-				    strncmp(a->what.text, b->what.text,
-					strlen(a->what.text)) == 0;
-		CHECK(is_there || IS_STR(a->what.text, ""));
-	}
+	CHECK_HAS(text, "\"findings\"");
+	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 6);
+	CHECK(findings_count(&findings, SEVERITY_WARNING) < 2);
 }
 
 static void
@@ -212,6 +200,5 @@ weak_tls_reaches_check_and_the_alerts(void)
 
 CHECK_CASES_WITH(set_up, tear_down, weak_tls_reaches_check_and_the_alerts,
     an_accepted_warning_leaves_the_table_and_the_alert,
-    a_failing_archive_is_a_fault,
-    a_status_without_the_list_has_the_same_faults_and_warnings,
+    a_failing_archive_is_a_fault, a_status_that_overflows_keeps_the_faults,
     a_pair_on_one_node_says_that_commits_are_on_one_disk)
