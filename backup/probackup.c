@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "backup/probackup.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
@@ -73,6 +74,18 @@ probackup_show_progress(void *context, const char *line)
 	progress_update(text, 0);
 }
 
+/*
+ * gs_probackup validates a backup before it unpacks anything, and these words
+ * are from its messages about a failed validation.
+ */
+static bool
+blames_backup(const char *error)
+{
+	return g_regex_match_simple(
+	    " is (corrupt|orphan|not valid)| has status: |Cannot get file list|validation failed|Invalid CRC",
+	    error, G_REGEX_RAW, 0);
+}
+
 void
 probackup_read_line(void *context, const char *line)
 {
@@ -87,8 +100,10 @@ probackup_read_line(void *context, const char *line)
 	if (parent != NULL)
 		(void)sscanf(
 		    parent, "Parent backup: %15[0-9A-Z]", report->parent);
-	if (error != NULL && report->error[0] == '\0')
+	if (error != NULL && report->error[0] == '\0') {
 		TEXT_COPY(report->error, error + strlen("ERROR: "));
+		report->is_damaged = blames_backup(error);
+	}
 	if (strstr(line, "No space left on device") != NULL ||
 	    strstr(line, "Disk quota exceeded") != NULL)
 		report->is_disk_full = true;

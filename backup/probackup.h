@@ -42,6 +42,7 @@ struct probackup_report {
 	char parent[PROBACKUP_ID_MAX]; /* id of an incremental backup's base */
 	/* The first error message, because the later ones follow from it. */
 	char error[400];
+	bool is_damaged; /* that error says that the backup is damaged */
 	bool is_disk_full;
 };
 

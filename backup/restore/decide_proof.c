@@ -32,26 +32,6 @@ decide_proof_outcome(const struct proof_facts *facts)
 	return PROOF_FAILED;
 }
 
-/*
- * gs_probackup validates the backup before it writes anything, and these words
- * are from its messages about a failed validation.
- */
-bool
-decide_proof_blames_backup(const char *error)
-{
-	static const char *const words[] = { " is corrupt",
-		"Cannot get file list", "validation failed", " is orphan",
-		" is not valid", " has status: ", "Invalid CRC", NULL };
-
-	return has_any(error, words);
-}
-
-bool
-decide_proof_replay_met_damage(const char *failure)
-{
-	return strstr(failure, "invalid page in block") != NULL;
-}
-
 enum read_result
 decide_proof_error(const char *sqlstate, const char *message)
 {

@@ -30,15 +30,6 @@ struct proof_facts {
 
 enum proof_outcome decide_proof_outcome(const struct proof_facts *facts);
 
-/*
- * Returns true if this error, the first that gs_probackup restore has printed,
- * means that the backup is damaged.
- */
-bool decide_proof_blames_backup(const char *error);
-
-/* Returns true if a recovery has failed at a damaged page of its backup. */
-bool decide_proof_replay_met_damage(const char *failure);
-
 enum read_result {
 	READ_SOUND,
 	READ_DAMAGED,

@@ -171,7 +171,7 @@ recover(struct proof *proof, struct why *why)
 }
 
 static enum proof_outcome
-judge_failure(const struct proof *proof, const struct why *why)
+judge_failure(const struct proof *proof)
 {
 	static struct restore now;
 	const struct instance *directory = &proof->unpacked.restored;
@@ -180,14 +180,12 @@ judge_failure(const struct proof *proof, const struct why *why)
 
 	restore_result_read_log(directory, &log);
 	return decide_proof_outcome(&(struct proof_facts){
-	    .is_disk_full = !restore_unpack_leaves_room(directory, NULL) ||
-			    strstr(why->text, "are left on the disk") != NULL,
+	    .is_disk_full = !restore_unpack_leaves_room(directory, NULL),
 	    .has_begun = log.has_begun,
 	    .was_stopped =
 		log.was_stopped ||
 		(log.error[0] == '\0' && !server_stop_is_needed(directory)),
-	    .lacks_memory = strstr(why->text, "out of memory") != NULL ||
-			    strstr(why->text, "memory is temporarily") != NULL,
+	    .lacks_memory = log.cause == LOG_NO_MEMORY,
 	    .has_new_term = !restore_observe(&proof->order, &now, &problem) ||
 			    now.term != proof->restore.term });
 }
@@ -220,7 +218,7 @@ examine(struct proof *proof, struct why *why)
 	if (!restore_observe(&restore->order, &proof->unpacked, why))
 		return PROOF_NOT_TRIED;
 	if (!recover(proof, why))
-		return judge_failure(proof, why);
+		return judge_failure(proof);
 	result =
 	    restore_verify(&proof->unpacked.restored, proof->deadline, why);
 	if (result == READ_SOUND)

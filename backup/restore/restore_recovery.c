@@ -377,7 +377,7 @@ show_position(const struct instance *instance, struct recovery_log *log)
 
 /*
  * Waits for the end of the recovery. The server is left running only if it has
- * recovered.
+ * recovered. A trial's disks are left to its watch.
  */
 static bool
 await_end(const struct restore *restore, struct why *why)
@@ -396,7 +396,7 @@ await_end(const struct restore *restore, struct why *why)
 		    STALL_H);
 		if (!moment_is_recent(
 			advanced, STALL_H * INT64_C(3600000), moment_now()) ||
-		    (restore->facts.is_own &&
+		    (restore->facts.is_own && !restore->order.is_trial &&
 			!restore_unpack_leaves_room(instance, why))) {
 			(void)server_stop_alone(
 			    instance, SERVER_STOP_AT_ONCE, NULL);

@@ -198,9 +198,17 @@ parse_error(const char *line, struct recovery_log *log)
 	 * Ignore the FATAL message with which the server refuses each
 	 * connection during its start.
 	 */
-	if (error != NULL && strstr(error, "the database system is") == NULL)
-		snprintf(log->error, sizeof(log->error), "%.*s",
-		    (int)strcspn(error, "\n"), error);
+	if (error == NULL || strstr(error, "the database system is") != NULL)
+		return;
+	snprintf(log->error, sizeof(log->error), "%.*s",
+	    (int)strcspn(error, "\n"), error);
+	if (strstr(error, "out of memory") != NULL ||
+	    strstr(error, "memory is temporarily") != NULL)
+		log->cause = LOG_NO_MEMORY;
+	else if (strstr(error, "invalid page in block") != NULL)
+		log->cause = LOG_DAMAGED_PAGE;
+	else
+		log->cause = LOG_OTHER;
 }
 
 static void

@@ -68,6 +68,7 @@ struct recovery_log {
 	/* The time of the last replayed commit, or "". */
 	char last_commit[48];
 	char error[256]; /* the last FATAL or PANIC message, or "" */
+	enum { LOG_OTHER, LOG_NO_MEMORY, LOG_DAMAGED_PAGE } cause; /* of it */
 	/*
 	 * The first and the last WAL file that the server has fetched from the
 	 * archive.

@@ -10,7 +10,6 @@
 #include <sys/statvfs.h>
 
 #include "backup/probackup.h"
-#include "backup/restore/decide_proof.h"
 #include "backup/restore/restore_last_wal.h"
 #include "backup/restore/restore_mirror.h"
 #include "backup/restore/restore_observe.h"
@@ -282,7 +281,7 @@ run_probackup(const struct restore *restore, const char *argv[],
 		return true;
 	if (report.error[0] != '\0')
 		why_set(why, "%s", report.error);
-	*ret_is_damaged = decide_proof_blames_backup(report.error);
+	*ret_is_damaged = report.is_damaged;
 	why_prefix(why, "gs_probackup cannot unpack the backup %s",
 	    restore->source.backup.id);
 	/* The next attempt skips a backup that is marked as corrupt. */

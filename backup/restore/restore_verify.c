@@ -7,6 +7,7 @@
 
 #include "backup/backup_owner.h"
 #include "backup/restore/restore_observe.h"
+#include "backup/restore/restore_result.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
@@ -335,9 +336,11 @@ restore_verify_blame(const struct restore *restore,
 {
 	struct backup_proof proof = { .verdict = BACKUP_DISPROVEN,
 		.time_s = time(NULL) };
+	struct recovery_log log;
 	struct why why;
 
-	if (failure != NULL && decide_proof_replay_met_damage(failure->text))
+	restore_result_read_log(&restore->restored, &log);
+	if (failure != NULL && log.cause == LOG_DAMAGED_PAGE)
 		why = *failure;
 	else if (!read_note(&restore->restored, &why))
 		return;

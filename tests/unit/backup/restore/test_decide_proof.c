@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "backup/restore/decide_proof.h"
 
+#include "backup/probackup.h"
 #include "tests/unit/check.h"
 
 #define OUTCOME(...) decide_proof_outcome(&(struct proof_facts){ __VA_ARGS__ })
@@ -20,13 +21,22 @@ only_an_undisturbed_recovery_condemns_a_backup(void)
 	    OUTCOME(.was_stopped = true, .is_disk_full = true), PROOF_NO_ROOM);
 }
 
+static bool
+blames_backup(const char *line)
+{
+	struct probackup_report report = { 0 };
+
+	probackup_read_line(&report, line);
+	return report.is_damaged;
+}
+
 static void
 a_failure_of_the_node_is_not_blamed_on_the_backup(void)
 {
-	CHECK(decide_proof_blames_backup("Backup T3X9QK is corrupt."));
-	CHECK(!decide_proof_blames_backup(
-	    "Cannot write to file \"x\": Input/output error"));
-	CHECK(!decide_proof_blames_backup(""));
+	CHECK(blames_backup("ERROR: Backup T3X9QK is corrupt."));
+	CHECK(!blames_backup(
+	    "ERROR: Cannot write to file \"x\": Input/output error"));
+	CHECK(!blames_backup("WARNING: Invalid CRC"));
 }
 
 static void

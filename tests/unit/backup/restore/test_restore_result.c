@@ -163,7 +163,23 @@ the_log_has_the_replayed_files(void)
 	CHECK(log.was_stopped);
 }
 
-CHECK_CASES(the_log_has_the_replayed_files,
+static void
+the_last_error_is_classified(void)
+{
+	struct recovery_log log = { 0 };
+
+	restore_result_parse_line("FATAL:  out of memory\n", &log);
+	CHECK_EQ(log.cause, LOG_NO_MEMORY);
+	restore_result_parse_line("PANIC:  invalid page in block 3\n", &log);
+	restore_result_parse_line(
+	    "FATAL:  the database system is starting up\n", &log);
+	CHECK_EQ(log.cause, LOG_DAMAGED_PAGE);
+	restore_result_parse_line(
+	    "FATAL:  could not locate a checkpoint\n", &log);
+	CHECK_EQ(log.cause, LOG_OTHER);
+}
+
+CHECK_CASES(the_last_error_is_classified, the_log_has_the_replayed_files,
     times_are_parsed_with_or_without_an_offset,
     the_command_is_wrapped_once_however_often_the_recovery_starts,
     only_a_certain_time_in_a_plain_archive_is_cut,
