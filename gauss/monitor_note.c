@@ -14,6 +14,7 @@ static const struct field fields[] = {
 	{ NULL, FIELD_IS_TEXT(struct monitor_note, obstacle) },
 	{ NULL, FIELD_IS_NUMBER(struct monitor_note, copied_kb, 4) },
 	{ NULL, FIELD_IS_NUMBER(struct monitor_note, tries, 1) },
+	{ FIELD_END },
 };
 
 size_t
@@ -24,7 +25,7 @@ monitor_note_put(
 		.bytes = buf, .size = MONITOR_NOTE_BYTES_MAX, .ok = true
 	};
 
-	FIELDS_PUT(&out, fields, note);
+	fields_put(&out, fields, note);
 	return out.ok ? out.n : 0;
 }
 
@@ -34,7 +35,7 @@ monitor_note_get(
 {
 	struct wire_in in = { bytes, nbytes, 0, true };
 
-	FIELDS_GET(&in, fields, ret_note);
+	fields_get(&in, fields, ret_note);
 	if (!in.ok)
 		memset(ret_note, 0, sizeof(*ret_note));
 }

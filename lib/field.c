@@ -7,6 +7,54 @@
 
 #define PERCENT_UNKNOWN UINT8_MAX /* encodes the percentage -1 in a packet */
 
+const struct field field_u8[] = {
+	{ .kind = FIELD_NUMBER, .nbytes = 1, .size = 1 },
+	{ FIELD_END },
+};
+
+const struct field field_u32[] = {
+	{ .kind = FIELD_NUMBER, .nbytes = 4, .size = 4 },
+	{ FIELD_END },
+};
+
+static uint64_t
+load(const char *from, size_t size)
+{
+	uint64_t wide;
+	uint32_t number;
+	uint16_t narrow;
+
+	if (size == sizeof(wide)) {
+		memcpy(&wide, from, sizeof(wide));
+		return wide;
+	}
+	if (size == sizeof(number)) {
+		memcpy(&number, from, sizeof(number));
+		return number;
+	}
+	if (size == sizeof(narrow)) {
+		memcpy(&narrow, from, sizeof(narrow));
+		return narrow;
+	}
+	return (unsigned char)*from;
+}
+
+static void
+store(char *to, size_t size, uint64_t value)
+{
+	uint32_t number = (uint32_t)value;
+	uint16_t narrow = (uint16_t)value;
+
+	if (size == sizeof(value))
+		memcpy(to, &value, sizeof(value));
+	else if (size == sizeof(number))
+		memcpy(to, &number, sizeof(number));
+	else if (size == sizeof(narrow))
+		memcpy(to, &narrow, sizeof(narrow));
+	else
+		*to = (char)value;
+}
+
 const char *
 field_text(const struct field *field, const void *of)
 {
@@ -16,64 +64,98 @@ field_text(const struct field *field, const void *of)
 uint64_t
 field_number(const struct field *field, const void *of)
 {
-	const char *from = (const char *)of + field->offset;
-	uint64_t wide;
-	uint32_t number;
-	uint16_t narrow;
-
-	if (field->size == sizeof(wide)) {
-		memcpy(&wide, from, sizeof(wide));
-		return wide;
-	}
-	if (field->size == sizeof(number)) {
-		memcpy(&number, from, sizeof(number));
-		return number;
-	}
-	if (field->size == sizeof(narrow)) {
-		memcpy(&narrow, from, sizeof(narrow));
-		return narrow;
-	}
-	return (unsigned char)*from;
+	return load((const char *)of + field->offset, field->size);
 }
 
-static void
-write_number(const struct field *field, void *of, uint64_t value)
+static uint64_t
+count_of(const struct field *field, const char *of)
 {
-	char *to = (char *)of + field->offset;
-	uint32_t number = (uint32_t)value;
-	uint16_t narrow = (uint16_t)value;
-
-	if (field->size == sizeof(value))
-		memcpy(to, &value, sizeof(value));
-	else if (field->size == sizeof(number))
-		memcpy(to, &number, sizeof(number));
-	else if (field->size == sizeof(narrow))
-		memcpy(to, &narrow, sizeof(narrow));
-	else
-		*to = (char)value;
+	return load(of + field->count_offset, field->count_size);
 }
 
-static void
-put_field(struct wire_out *out, const struct field *field, const void *of)
+static bool
+is_empty(const struct field *field, const char *of)
 {
-	uint64_t value;
+	if (field->count_size != 0)
+		return count_of(field, of) == 0;
+	if (field->kind == FIELD_TEXT)
+		return of[field->offset] == '\0';
+	if (field->table == NULL)
+		return field->size == 0 || field_number(field, of) == 0;
+	for (const struct field *row = field->table; row->kind != FIELD_NONE;
+	     row++)
+		if (!is_empty(row, of + field->offset))
+			return false;
+	return true;
+}
 
-	if (field->kind == FIELD_TEXT) {
-		wire_put_text(out, field_text(field, of));
-		return;
+/* Returns the number that stands for the field in a packet. */
+static uint64_t
+number_to_put(const struct field *field, const char *of)
+{
+	uint64_t value = 0;
+
+	if (field->kind == FIELD_CONSTANT)
+		return field->max;
+	if (field->kind == FIELD_BITS) {
+		for (unsigned i = 0; field->table[i].kind != FIELD_NONE; i++)
+			value |= (uint64_t)!is_empty(&field->table[i], of) << i;
+		return value;
 	}
 	value = field_number(field, of);
-	if (field->kind == FIELD_PERCENT && value > field->max)
-		value = PERCENT_UNKNOWN;
-	wire_put(out, value, field->nbytes);
+	return field->kind == FIELD_PERCENT && value > field->max
+		   ? PERCENT_UNKNOWN
+		   : value;
+}
+
+static void
+put_list(struct wire_out *out, const struct field *field, const char *of)
+{
+	uint64_t n = count_of(field, of);
+
+	if (n > field->max)
+		out->ok = false;
+	if (field->nbytes != 0)
+		wire_put(out, n, field->nbytes);
+	for (size_t i = 0; i < n && out->ok; i++)
+		fields_put(
+		    out, field->table, of + field->offset + i * field->size);
+}
+
+static void
+put_field(struct wire_out *out, const struct field *field, const char *of)
+{
+	const char *member = of + field->offset;
+
+	if (field->kind == FIELD_TEXT) {
+		wire_put_text(out, member);
+	} else if (field->kind == FIELD_BYTES) {
+		for (size_t i = 0; i < field->size; i++)
+			wire_put(out, (unsigned char)member[i], 1);
+	} else if (field->kind == FIELD_PART) {
+		fields_put(out, field->table, member);
+	} else if (field->kind == FIELD_BLOCK) {
+		size_t at = wire_begin_block(out);
+
+		fields_put(out, field->table, member);
+		wire_end_block(out, at);
+	} else if (field->kind == FIELD_LIST) {
+		put_list(out, field, of);
+	} else if (field->kind == FIELD_CUSTOM) {
+		field->put(out, member);
+	} else if (field->kind != FIELD_CHECK) {
+		wire_put(out, number_to_put(field, of), field->nbytes);
+	}
 }
 
 void
-fields_put(
-    struct wire_out *out, const struct field *table, size_t n, const void *of)
+fields_put(struct wire_out *out, const struct field *table, const void *of)
 {
-	while (n > 0 && table[n - 1].is_optional &&
-	       field_number(&table[n - 1], of) == 0)
+	size_t n = 0;
+
+	while (table[n].kind != FIELD_NONE)
+		n++;
+	while (n > 0 && table[n - 1].is_optional && is_empty(&table[n - 1], of))
 		n--;
 	for (size_t i = 0; i < n; i++)
 		put_field(out, &table[i], of);
@@ -94,13 +176,80 @@ get_number(struct wire_in *in, const struct field *field)
 	return 0;
 }
 
-void
-fields_get(struct wire_in *in, const struct field *table, size_t n, void *of)
+static void
+get_block(struct wire_in *in, const struct field *field, char *of)
 {
+	struct wire_in block;
+
+	if (!wire_get_block(in, &block)) {
+		in->ok &= field->is_optional;
+		return;
+	}
+	if (field->count_size != 0)
+		store(of + field->count_offset, field->count_size, 1);
+	fields_get(&block, field->table, of + field->offset);
+	in->ok &= block.ok || field->is_lenient;
+}
+
+static void
+get_list(struct wire_in *in, const struct field *field, char *of)
+{
+	uint64_t n = field->nbytes != 0 ? wire_get(in, field->nbytes)
+					: count_of(field, of);
+
+	if (n > field->max) {
+		in->ok = false;
+		n = 0;
+	}
+	store(of + field->count_offset, field->count_size, n);
 	for (size_t i = 0; i < n; i++)
-		if (table[i].kind == FIELD_TEXT)
-			wire_get_text(
-			    in, (char *)of + table[i].offset, table[i].size);
-		else
-			write_number(&table[i], of, get_number(in, &table[i]));
+		fields_get(
+		    in, field->table, of + field->offset + i * field->size);
+}
+
+static void
+get_field(struct wire_in *in, const struct field *field, char *of)
+{
+	char *member = of + field->offset;
+
+	if (field->kind == FIELD_TEXT) {
+		wire_get_text(in, member, field->size);
+	} else if (field->kind == FIELD_BYTES) {
+		for (size_t i = 0; i < field->size; i++)
+			member[i] = (char)wire_get(in, 1);
+	} else if (field->kind == FIELD_CONSTANT) {
+		if (wire_get(in, field->nbytes) != field->max)
+			in->ok = false;
+	} else if (field->kind == FIELD_BITS) {
+		uint64_t bits = get_number(in, field);
+
+		for (const struct field *row = field->table;
+		     row->kind != FIELD_NONE; row++, bits >>= 1)
+			store(of + row->offset, row->size, bits & 1);
+	} else if (field->kind == FIELD_PART) {
+		fields_get(in, field->table, member);
+	} else if (field->kind == FIELD_BLOCK) {
+		get_block(in, field, of);
+	} else if (field->kind == FIELD_LIST) {
+		get_list(in, field, of);
+	} else if (field->kind == FIELD_CUSTOM) {
+		field->get(in, member);
+	} else if (field->kind == FIELD_CHECK) {
+		in->ok = field->check(of);
+	} else {
+		store(member, field->size, get_number(in, field));
+	}
+}
+
+void
+fields_get(struct wire_in *in, const struct field *table, void *of)
+{
+	for (const struct field *field = table;
+	     field->kind != FIELD_NONE && in->ok; field++) {
+		if (field->is_optional && in->at == in->size)
+			return;
+		get_field(in, field, of);
+		if (field->is_required && is_empty(field, of))
+			in->ok = false;
+	}
 }

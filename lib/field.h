@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * field.h - a table that describes the members of a struct once: how each is
- * encoded in a packet, and its name in JSON.
+ * encoded, which values are valid, and its name in JSON.
  *
- * The order of a table is the order in the packet. So new members go to the end
- * of the last table of a packet (wire.h says what earlier releases ignore).
+ * A table ends with { FIELD_END }, and its order is the order of the bytes. New
+ * members go to the end of a packet or of a block, where other releases skip
+ * them (wire.h).
  */
 #ifndef LIB_FIELD_H
 #define LIB_FIELD_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -16,39 +18,60 @@ struct wire_in;
 struct wire_out;
 
 enum field_kind {
+	FIELD_NONE,     /* the end of a table */
 	FIELD_FLAG,     /* bool */
 	FIELD_NUMBER,   /* an integer of any size */
 	FIELD_PERCENT,  /* int, -1 for unknown */
 	FIELD_ENUM,     /* an enumerator; JSON shows its name */
 	FIELD_TEXT,     /* an array of char */
 	FIELD_POSITION, /* struct lsn */
+	FIELD_BYTES,    /* a whole array of bytes */
+	FIELD_CONSTANT, /* the number `max`, which has no member */
+	FIELD_BITS,     /* the flags of `table` as one number, from bit 0 */
+	FIELD_PART,     /* the fields of `table` */
+	FIELD_BLOCK,    /* the same, after their length */
+	FIELD_LIST,     /* a count, and `table` for that many elements */
+	FIELD_CUSTOM,   /* what put() writes and get() reads */
+	FIELD_CHECK,    /* no bytes: check() judges the fields before it */
 };
 
 struct field {
 	/* Key in JSON; NULL if this table does not print the member. */
 	const char *json;
+	const char *name; /* of the member, for the reference page */
 	enum field_kind kind;
-	uint16_t offset, size; /* of the member in its struct */
-	uint8_t nbytes;        /* size of a number in a packet */
-	uint8_t max;           /* highest valid value; 0: any */
+	uint32_t offset, size; /* of the member; a list's size is per element */
 	/*
-	 * The value that replaces a received enumerator above max, which a
-	 * newer GaussHA version has added. The rest of the packet is then still
-	 * accepted.
+	 * A list's count. A block with such a member is sent only if that is
+	 * not 0, and sets it to 1 when it is received.
 	 */
+	uint32_t count_offset, count_size;
+	/* Size of a number or count in a packet; 0: the count came earlier. */
+	uint8_t nbytes;
+	uint32_t max; /* highest valid value or count; 0: any */
+	/* Replaces an enumerator above max, which a newer release has added. */
 	uint8_t unknown;
-	/*
-	 * If set, the field is left out of a packet when it is 0 and no other
-	 * field follows. Older GaussHA versions then get the packet that they
-	 * know.
-	 */
-	uint8_t is_optional;
+	bool is_required; /* 0 or "" is invalid */
+	/* The field is left out if it is all zeros and no other one follows. */
+	bool is_optional;
+	/* Of a block: from a missing or invalid field on, all read as zeros. */
+	bool is_lenient;
+	const struct field *table;
 	const char *(*text)(unsigned value); /* names a FIELD_ENUM's values */
+	void (*put)(struct wire_out *out, const void *member);
+	void (*get)(struct wire_in *in, void *member);
+	bool (*check)(const void *of);
 };
 
-/* These macros set offset and size; FIELD_IS_* also sets the encoding. */
+#define FIELD_SIZE(type, member) sizeof(((type *)0)->member)
 #define FIELD_AT(type, member)                                                 \
-	.offset = offsetof(type, member), .size = sizeof(((type *)0)->member)
+	.name = #member, .offset = offsetof(type, member),                     \
+	.size = FIELD_SIZE(type, member)
+#define FIELD_COUNT(type, member)                                              \
+	.count_offset = offsetof(type, member),                                \
+	.count_size = FIELD_SIZE(type, member)
+
+/* A row is one of these in braces, after its JSON key and before options. */
 #define FIELD_IS_FLAG(type, member)                                            \
 	.kind = FIELD_FLAG, .nbytes = 1, .max = 1, FIELD_AT(type, member)
 #define FIELD_IS_NUMBER(type, member, n)                                       \
@@ -61,26 +84,39 @@ struct field {
 #define FIELD_IS_TEXT(type, member) .kind = FIELD_TEXT, FIELD_AT(type, member)
 #define FIELD_IS_POSITION(type, member)                                        \
 	.kind = FIELD_POSITION, .nbytes = 8, FIELD_AT(type, member)
+#define FIELD_IS_BYTES(type, member) .kind = FIELD_BYTES, FIELD_AT(type, member)
+#define FIELD_IS_CONSTANT(value, n)                                            \
+	.kind = FIELD_CONSTANT, .nbytes = (n), .max = (value)
+#define FIELD_IS_BITS(rows, n) .kind = FIELD_BITS, .nbytes = (n), .table = rows
+#define FIELD_IS_PART(type, member, rows)                                      \
+	.kind = FIELD_PART, .table = (rows), FIELD_AT(type, member)
+#define FIELD_IS_LIST(type, count, n, array, rows)                             \
+	.kind = FIELD_LIST, .nbytes = (n), .table = (rows), .name = #array,    \
+	.offset = offsetof(type, array), .size = FIELD_SIZE(type, array[0]),   \
+	.max = FIELD_SIZE(type, array) / FIELD_SIZE(type, array[0]),           \
+	FIELD_COUNT(type, count)
+#define FIELD_IS_CHECK(function) .kind = FIELD_CHECK, .check = (function)
+#define FIELD_END                .kind = FIELD_NONE
+/* These describe the table's own struct, unless FIELD_AT() follows. */
+#define FIELD_IS_GROUP(rows) .kind = FIELD_PART, .table = (rows)
+#define FIELD_IS_BLOCK(rows) .kind = FIELD_BLOCK, .table = (rows)
+#define FIELD_IS_CUSTOM(writer, reader)                                        \
+	.kind = FIELD_CUSTOM, .put = (writer), .get = (reader)
+
+/* Tables for a plain uint8_t and uint32_t, such as the elements of a list. */
+extern const struct field field_u8[], field_u32[];
 
 /*
- * These encode and decode the members that a table of n fields describes. `of`
- * points to the struct.
+ * These encode and decode the struct `of`. Invalid data clears in->ok. Members
+ * that the data lacks are not changed.
  */
-
 void fields_put(
-    struct wire_out *out, const struct field *table, size_t n, const void *of);
-void fields_get(
-    struct wire_in *in, const struct field *table, size_t n, void *of);
-
-/* As fields_put() and fields_get(), for a table that is an array. */
-#define FIELDS_PUT(out, table, of)                                             \
-	fields_put(out, table, sizeof(table) / sizeof((table)[0]), of)
-#define FIELDS_GET(in, table, of)                                              \
-	fields_get(in, table, sizeof(table) / sizeof((table)[0]), of)
+    struct wire_out *out, const struct field *table, const void *of);
+void fields_get(struct wire_in *in, const struct field *table, void *of);
 
 /*
  * field_text() returns the value of a FIELD_TEXT member, and field_number()
- * that of any other kind.
+ * that of a numeric one.
  */
 const char *field_text(const struct field *field, const void *of);
 uint64_t field_number(const struct field *field, const void *of);

@@ -86,6 +86,7 @@ static const struct field size_fields[] = {
 	{ FIELD_IS_NUMBER(struct heartbeat_sizes, narrow, 2) },
 	{ FIELD_IS_NUMBER(struct heartbeat_sizes, links, 1) },
 	{ FIELD_IS_NUMBER(struct heartbeat_sizes, limit, 2) },
+	{ FIELD_END },
 };
 
 static const struct field question_fields[] = {
@@ -93,12 +94,14 @@ static const struct field question_fields[] = {
 	{ FIELD_IS_NUMBER(struct lease_question, epoch, 8) },
 	{ FIELD_IS_NUMBER(struct lease_question, number, 8) },
 	{ FIELD_IS_NUMBER(struct lease_question, lease_ms, 4) },
+	{ FIELD_END },
 };
 
 static const struct field reply_fields[] = {
 	{ FIELD_IS_NUMBER(struct lease_reply, node, 4) },
 	{ FIELD_IS_NUMBER(struct lease_reply, epoch, 8) },
 	{ FIELD_IS_NUMBER(struct lease_reply, number, 8) },
+	{ FIELD_END },
 };
 
 static const struct field identity_fields[] = {
@@ -107,6 +110,7 @@ static const struct field identity_fields[] = {
 	{ FIELD_IS_FLAG(struct link_identity, is_left_out) },
 	{ FIELD_IS_FLAG(struct link_identity, awaits) },
 	{ FIELD_IS_NUMBER(struct link_identity, removed_s, 4) },
+	{ FIELD_END },
 };
 
 /*
@@ -119,7 +123,7 @@ put_sizes(struct wire_out *out, const struct heartbeat_sizes *sizes)
 	if ((sizes->blocked | sizes->suspected | sizes->narrow | sizes->links |
 		sizes->limit) == 0)
 		return;
-	FIELDS_PUT(out, size_fields, sizes);
+	fields_put(out, size_fields, sizes);
 }
 
 static void
@@ -151,10 +155,10 @@ put_lease(struct wire_out *out, const struct lease_direct_message *lease)
 {
 	size_t block = wire_begin_block(out);
 
-	FIELDS_PUT(out, question_fields, &lease->question);
+	fields_put(out, question_fields, &lease->question);
 	wire_put(out, lease->nreplies, 1);
 	for (unsigned i = 0; i < lease->nreplies; i++)
-		FIELDS_PUT(out, reply_fields, &lease->replies[i]);
+		fields_put(out, reply_fields, &lease->replies[i]);
 	wire_end_block(out, block);
 }
 
@@ -183,7 +187,7 @@ put_rest(struct wire_out *out, const struct link_message *message)
 	if (!has_identity)
 		return;
 	block = wire_begin_block(out);
-	FIELDS_PUT(out, identity_fields, &message->identity);
+	fields_put(out, identity_fields, &message->identity);
 	wire_end_block(out, block);
 }
 
@@ -237,7 +241,7 @@ get_heartbeat(struct wire_in *in, struct heartbeat *heartbeat)
 		heartbeat->awaited = UINT32_C(1) << wire_get_upto(
 					 &block, 1, CONFIG_NODES_MAX - 1);
 	if (block.at != block.size)
-		FIELDS_GET(&block, size_fields, &heartbeat->sizes);
+		fields_get(&block, size_fields, &heartbeat->sizes);
 	return block.ok;
 }
 
@@ -252,10 +256,10 @@ get_lease(struct wire_in *in, struct lease_direct_message *lease)
 
 	if (!wire_get_block(in, &block))
 		return true;
-	FIELDS_GET(&block, question_fields, &lease->question);
+	fields_get(&block, question_fields, &lease->question);
 	lease->nreplies = wire_get_upto(&block, 1, LEASE_NODES_MAX);
 	for (unsigned i = 0; i < lease->nreplies; i++)
-		FIELDS_GET(&block, reply_fields, &lease->replies[i]);
+		fields_get(&block, reply_fields, &lease->replies[i]);
 	return block.ok;
 }
 
@@ -279,7 +283,7 @@ get_identity(struct wire_in *in, struct link_identity *identity)
 
 	if (!wire_get_block(in, &block))
 		return true;
-	FIELDS_GET(&block, identity_fields, identity);
+	fields_get(&block, identity_fields, identity);
 	return block.ok && identity->installation != 0;
 }
 

@@ -22,6 +22,7 @@ static const struct field probe_fields[] = {
 	{ FIELD_IS_NUMBER(struct probe_message, size, 2) },
 	{ FIELD_IS_NUMBER(struct probe_message, mtu, 2) },
 	{ FIELD_IS_NUMBER(struct probe_message, longest, 2) },
+	{ FIELD_END },
 };
 
 bool
@@ -31,7 +32,7 @@ probe_message_put(const struct probe_message *message,
 	struct wire_out out = { ret_bytes, SIGNED_BYTES, 0, true };
 
 	wire_put(&out, MAGIC, 4);
-	FIELDS_PUT(&out, probe_fields, message);
+	fields_put(&out, probe_fields, message);
 	return out.ok && sha256_hmac(key, SHA256_BYTES, ret_bytes, out.n,
 			     ret_bytes + out.n);
 }
@@ -45,7 +46,7 @@ probe_message_get(const void *bytes, size_t nbytes,
 	if (nbytes < PROBE_MESSAGE_BYTES || wire_get(&in, 4) != MAGIC ||
 	    !sha256_is_signed(bytes, PROBE_MESSAGE_BYTES, key))
 		return false;
-	FIELDS_GET(&in, probe_fields, ret_message);
+	fields_get(&in, probe_fields, ret_message);
 	return wire_is_read(&in);
 }
 

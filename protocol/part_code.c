@@ -13,6 +13,7 @@ static const struct field fields[] = {
 	{ FIELD_IS_NUMBER(struct part_message, offset, 4) },
 	{ FIELD_IS_NUMBER(struct part_message, size, 4) },
 	{ FIELD_IS_TEXT(struct part_message, why.text) },
+	{ FIELD_END },
 };
 
 size_t
@@ -21,7 +22,7 @@ part_code_put(unsigned char *buf, size_t size, const char *database,
 {
 	struct wire_out out = wire_begin(buf, size, message->kind, database);
 
-	FIELDS_PUT(&out, fields, message);
+	fields_put(&out, fields, message);
 	wire_put(&out, message->nbytes, 2);
 	for (uint32_t i = 0; i < message->nbytes; i++)
 		wire_put(&out, message->bytes[i], 1);
@@ -37,7 +38,7 @@ part_code_get(
 	if (packet->kind < PART_CODE_COLLECT || packet->kind > PART_CODE_FAILED)
 		return false;
 	ret_message->kind = (enum part_code_kind)packet->kind;
-	FIELDS_GET(&in, fields, ret_message);
+	fields_get(&in, fields, ret_message);
 	ret_message->nbytes = wire_get_upto(&in, 2, PART_CODE_PIECE_MAX);
 	for (uint32_t i = 0; i < ret_message->nbytes; i++)
 		ret_message->bytes[i] = (unsigned char)wire_get(&in, 1);

@@ -35,6 +35,7 @@ static const struct field head_fields[] = {
 	    .max = PEER_MESSAGE_WAYS - 1 },
 	{ FIELD_IS_NUMBER(struct peer_message, ring.node, 4) },
 	{ FIELD_IS_NUMBER(struct peer_message, ring.seq, 8) },
+	{ FIELD_END },
 };
 
 /* In a message, these fields follow the list of the view's members. */
@@ -44,6 +45,7 @@ static const struct field view_fields[] = {
 	{ FIELD_IS_NUMBER(struct peer_message, rank.view, 8) },
 	{ FIELD_IS_NUMBER(struct peer_message, rank.seq, 8) },
 	{ FIELD_IS_NUMBER(struct peer_message, rank.node, 4) },
+	{ FIELD_END },
 };
 
 static void
@@ -143,11 +145,11 @@ peer_message_put(const struct peer_message *message,
 
 	wire_put(&out, MAGIC, 4);
 	wire_put(&out, VERSION, 2);
-	FIELDS_PUT(&out, head_fields, message);
+	fields_put(&out, head_fields, message);
 	wire_put(&out, pack_flags(message), 2);
 	wire_put(&out, message->view, 8);
 	put_nodes(&out, &message->members);
-	FIELDS_PUT(&out, view_fields, message);
+	fields_put(&out, view_fields, message);
 	put_nodes(&out, &message->hears);
 	put_nodes(&out, &message->yielded);
 	put_nodes(&out, &message->relayed);
@@ -161,11 +163,11 @@ peer_message_put(const struct peer_message *message,
 static void
 read_fields(struct wire_in *in, struct peer_message *message)
 {
-	FIELDS_GET(in, head_fields, message);
+	fields_get(in, head_fields, message);
 	unpack_flags(wire_get_upto(in, 2, 0x1ff), message);
 	message->view = wire_get(in, 8);
 	get_nodes(in, &message->members);
-	FIELDS_GET(in, view_fields, message);
+	fields_get(in, view_fields, message);
 	get_nodes(in, &message->hears);
 	get_nodes(in, &message->yielded);
 	get_nodes(in, &message->relayed);

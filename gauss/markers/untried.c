@@ -256,6 +256,7 @@ decide_untried_notice(struct untried *list, const char *conf, uint64_t server)
 static const struct field list_fields[] = {
 	{ NULL, FIELD_IS_NUMBER(struct untried, nfailures, 4) },
 	{ NULL, FIELD_IS_NUMBER(struct untried, n, 2), .max = UNTRIED_MAX },
+	{ FIELD_END },
 };
 
 static const struct field change_fields[] = {
@@ -269,24 +270,25 @@ static const struct field change_fields[] = {
 	{ NULL, FIELD_IS_FLAG(struct untried_change, is_awaited) },
 	{ NULL, FIELD_IS_NUMBER(struct untried_change, replaced, 4) },
 	{ NULL, FIELD_IS_NUMBER(struct untried_change, server, 8) },
+	{ FIELD_END },
 };
 
 void
 untried_put(struct wire_out *out, const struct untried *list)
 {
 	fallback_put(out, &list->notice);
-	FIELDS_PUT(out, list_fields, list);
+	fields_put(out, list_fields, list);
 	for (unsigned i = 0; i < list->n; i++)
-		FIELDS_PUT(out, change_fields, &list->changes[i]);
+		fields_put(out, change_fields, &list->changes[i]);
 }
 
 void
 untried_get(struct wire_in *in, struct untried *ret_list)
 {
 	fallback_get(in, &ret_list->notice);
-	FIELDS_GET(in, list_fields, ret_list);
+	fields_get(in, list_fields, ret_list);
 	for (unsigned i = 0; i < ret_list->n; i++)
-		FIELDS_GET(in, change_fields, &ret_list->changes[i]);
+		fields_get(in, change_fields, &ret_list->changes[i]);
 	if (!in->ok)
 		memset(ret_list, 0, sizeof(*ret_list));
 }

@@ -145,6 +145,7 @@ static const struct field call_fields[] = {
 	{ NULL, FIELD_IS_NUMBER(struct message_call, serial, 8) },
 	{ NULL, FIELD_IS_NUMBER(struct message_call, view, 8) },
 	{ NULL, FIELD_IS_NUMBER(struct message_call, term, 8) },
+	{ FIELD_END },
 };
 
 size_t
@@ -153,7 +154,7 @@ message_code_put_call(unsigned char *buf, size_t size, const char *database,
 {
 	struct wire_out out = wire_begin(buf, size, kind, database);
 
-	FIELDS_PUT(&out, call_fields, call);
+	fields_put(&out, call_fields, call);
 	return wire_end(&out);
 }
 
@@ -164,7 +165,7 @@ message_code_get_call(
 	struct wire_in in = packet->in;
 	struct message_call call = { 0 };
 
-	FIELDS_GET(&in, call_fields, &call);
+	fields_get(&in, call_fields, &call);
 	if ((packet->kind != MESSAGE_CODE_REFUSE &&
 		packet->kind != MESSAGE_CODE_OVER) ||
 	    !wire_is_read(&in))
@@ -244,6 +245,7 @@ static const struct field task_fields[] = {
 	{ NULL, FIELD_IS_NUMBER(struct task_message, task, 1) },
 	{ NULL, FIELD_IS_NUMBER(struct task_message, source, 4) },
 	{ NULL, FIELD_IS_NUMBER(struct task_message, for_ms, 4) },
+	{ FIELD_END },
 };
 
 size_t
@@ -253,7 +255,7 @@ message_code_put_task(unsigned char *buf, size_t size, const char *database,
 	struct wire_out out =
 	    wire_begin(buf, size, MESSAGE_CODE_TASK, database);
 
-	FIELDS_PUT(&out, task_fields, task);
+	fields_put(&out, task_fields, task);
 	return wire_end(&out);
 }
 
@@ -264,7 +266,7 @@ message_code_get_task(
 	struct wire_in in = packet->in;
 	struct task_message task = { 0 };
 
-	FIELDS_GET(&in, task_fields, &task);
+	fields_get(&in, task_fields, &task);
 	if (packet->kind != MESSAGE_CODE_TASK || !wire_is_read(&in))
 		return false;
 	*ret_task = task;

@@ -19,42 +19,30 @@ report_code_print_position(struct json *json, const char *name, struct lsn lsn)
 static void
 print_field(struct json *json, const struct field *field, const void *of)
 {
-	uint64_t value =
-	    field->kind == FIELD_TEXT ? 0 : field_number(field, of);
+	uint64_t value = field_number(field, of);
 
-	switch (field->kind) {
-	case FIELD_FLAG:
+	if (field->kind == FIELD_FLAG)
 		json_flag(json, field->json, value != 0);
-		break;
-	case FIELD_NUMBER:
-		json_number(json, field->json, (int64_t)value);
-		break;
-	case FIELD_PERCENT:
+	else if (field->kind == FIELD_PERCENT)
 		json_number(json, field->json, (int32_t)value);
-		break;
-	case FIELD_ENUM:
+	else if (field->kind == FIELD_ENUM)
 		json_text(json, field->json, field->text((unsigned)value));
-		break;
-	case FIELD_TEXT:
+	else if (field->kind == FIELD_TEXT)
 		json_text(json, field->json, field_text(field, of));
-		break;
-	case FIELD_POSITION:
+	else if (field->kind == FIELD_POSITION)
 		report_code_print_position(
 		    json, field->json, (struct lsn){ value });
-		break;
-	}
+	else
+		json_number(json, field->json, (int64_t)value);
 }
 
 static void
-fields_print(
-    struct json *json, const struct field *table, size_t n, const void *of)
+fields_print(struct json *json, const struct field *table, const void *of)
 {
-	for (size_t i = 0; i < n; i++)
+	for (size_t i = 0; table[i].kind != FIELD_NONE; i++)
 		if (table[i].json != NULL)
 			print_field(json, &table[i], of);
 }
-
-#define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
 #define FLAG(member)      FIELD_IS_FLAG(struct report, member)
 #define NUMBER(member, n) FIELD_IS_NUMBER(struct report, member, n)
@@ -105,6 +93,7 @@ static const struct field fields[] = {
 	{ NULL, NUMBER(heeded.ncalls, 4) },
 	{ NULL, NUMBER(heeded.view, 8) },
 	{ "has_grant", FLAG(has_grant) },
+	{ FIELD_END },
 };
 
 static const struct field sender_fields[] = {
@@ -113,6 +102,7 @@ static const struct field sender_fields[] = {
 	{ "sync", FIELD_IS_TEXT(struct report_sender, sync_state) },
 	{ "flushed", FIELD_IS_POSITION(struct report_sender, flushed) },
 	{ "replayed", FIELD_IS_POSITION(struct report_sender, replayed) },
+	{ FIELD_END },
 };
 
 /* Since 0.3.0. */
@@ -121,6 +111,7 @@ static const struct field more_fields[] = {
 	{ NULL, NUMBER(task, 1) },
 	{ "began_us", NUMBER(began, 8) },
 	{ NULL, FLAG(survey.is_made) },
+	{ FIELD_END },
 };
 
 static const struct field survey_fields[] = {
@@ -136,6 +127,7 @@ static const struct field survey_fields[] = {
 	{ NULL, NUMBER(survey.fingerprint.nofile, 4) },
 	{ NULL, NUMBER(survey.fingerprint.memory_mb, 4) },
 	{ NULL, NUMBER(survey.fingerprint.free_mb, 4) },
+	{ FIELD_END },
 };
 
 static const struct field last_fields[] = {
@@ -246,6 +238,7 @@ static const struct field last_fields[] = {
 	{ NULL, NUMBER(tls.validity, 1), .is_optional = true },
 	{ NULL, NUMBER(tls.days_left, 1), .is_optional = true },
 	{ NULL, NUMBER(tls.plain_line, 4), .is_optional = true },
+	{ FIELD_END },
 };
 
 /*
@@ -289,17 +282,17 @@ report_code_put(struct wire_out *out, const struct report *report)
 {
 	size_t block;
 
-	FIELDS_PUT(out, fields, report);
+	fields_put(out, fields, report);
 	wire_put(out, report->nsenders, 1);
 	for (unsigned i = 0; i < report->nsenders; i++)
-		FIELDS_PUT(out, sender_fields, &report->senders[i]);
+		fields_put(out, sender_fields, &report->senders[i]);
 	if (!report->has_more)
 		return;
 	block = wire_begin_block(out);
-	FIELDS_PUT(out, more_fields, report);
-	FIELDS_PUT(out, survey_fields, report);
+	fields_put(out, more_fields, report);
+	fields_put(out, survey_fields, report);
 	put_settings(out, &report->survey.fingerprint);
-	FIELDS_PUT(out, last_fields, report);
+	fields_put(out, last_fields, report);
 	wire_end_block(out, block);
 }
 
@@ -308,19 +301,19 @@ report_code_get(struct wire_in *in, struct report *report)
 {
 	struct wire_in block;
 
-	FIELDS_GET(in, fields, report);
+	fields_get(in, fields, report);
 	report->nsenders = wire_get_upto(in, 1, REPORT_SENDERS_MAX);
 	for (unsigned i = 0; i < report->nsenders; i++)
-		FIELDS_GET(in, sender_fields, &report->senders[i]);
+		fields_get(in, sender_fields, &report->senders[i]);
 	if (!wire_is_read(in))
 		return false;
 	report->has_more = wire_get_block(in, &block);
 	if (!report->has_more)
 		return true;
-	FIELDS_GET(&block, more_fields, report);
-	FIELDS_GET(&block, survey_fields, report);
+	fields_get(&block, more_fields, report);
+	fields_get(&block, survey_fields, report);
 	get_settings(&block, &report->survey.fingerprint);
-	FIELDS_GET(&block, last_fields, report);
+	fields_get(&block, last_fields, report);
 	return true;
 }
 
@@ -344,13 +337,13 @@ print_more(struct json *json, const struct report *report)
 	    (preferences & PREFERENCE_NEVER_PROMOTED) != 0);
 	json_flag(json, "promoted_last",
 	    (preferences & PREFERENCE_PROMOTED_LAST) != 0);
-	fields_print(json, more_fields, COUNT(more_fields), report);
-	fields_print(json, last_fields, COUNT(last_fields), report);
+	fields_print(json, more_fields, report);
+	fields_print(json, last_fields, report);
 	if (report->drain.is_on)
 		json_number(json, "draining", report->drain.ntransactions);
 	if (!report->survey.is_made)
 		return;
-	fields_print(json, survey_fields, COUNT(survey_fields), report);
+	fields_print(json, survey_fields, report);
 	json_flag(json, "replay_paused", report->survey.is_replay_paused);
 	if (report->survey.wal.mb != 0)
 		json_number(json, "wal_mb", report->survey.wal.mb);
@@ -368,12 +361,11 @@ print_more(struct json *json, const struct report *report)
 void
 report_code_print(struct json *json, const struct report *report)
 {
-	fields_print(json, fields, COUNT(fields), report);
+	fields_print(json, fields, report);
 	json_open(json, "standbys", '[');
 	for (unsigned i = 0; i < report->nsenders; i++) {
 		json_open(json, NULL, '{');
-		fields_print(json, sender_fields, COUNT(sender_fields),
-		    &report->senders[i]);
+		fields_print(json, sender_fields, &report->senders[i]);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
