@@ -209,8 +209,7 @@ conclude(struct preparation *it, struct why *why)
 	 */
 	watchdog_observe_host(&facts->watchdog);
 	pcsd_marks_write(
-	    it->nunpacking > 0 ? PREPARE_GAUSSHOME : facts->gausshome,
-	    facts->release,
+	    it->nunpacking > 0 ? PREPARE_GAUSSHOME : facts->gausshome, facts,
 	    decide_watchdog_least_tolerance_s(&facts->watchdog));
 	decide_check_watchdog_of_host(&facts->watchdog, "watchdog", &findings);
 	findings_print(&findings, stdout);

@@ -4,6 +4,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <libgen.h>
 #include <netinet/in.h>
 #include <stdio.h>
@@ -120,61 +121,82 @@ create_observe_directory(const char *datadir, const char *owner,
 	ret_directory->runs_initdb = proc_daemon_runs("gs_initdb", owner);
 }
 
-void
-create_observe_rights(
-    const char *datadir, const char *owner, struct create_directory *directory)
+enum create_rights
+create_observe_rights(const char *datadir, const char *owner)
 {
 	static struct instance user;
 	struct owner_euid saved_ids;
 	char path[PATH_MAX], *nearest = path;
 	struct account account;
+	enum create_rights rights = RIGHTS_SUFFICE;
 	struct stat st;
 	int error;
 
 	if (datadir[0] != '/' || !account_find_named(owner, &account))
-		return;
+		return rights;
 	user.uid = account.uid;
 	user.gid = account.gid;
 	if (!owner_euid_switch(&user, &saved_ids))
-		return;
+		return rights;
 	TEXT_COPY(path, datadir);
 	while ((error = stat(nearest, &st) == 0 ? 0 : errno) == ENOENT)
 		nearest = dirname(nearest);
 	if (error != 0 || !S_ISDIR(st.st_mode))
-		directory->is_unreachable = true;
-	else
-		directory->is_denied =
-		    faccessat(AT_FDCWD, nearest, W_OK | X_OK, AT_EACCESS) !=
-			0 ||
-		    (strcmp(nearest, datadir) == 0 && st.st_uid != user.uid);
+		rights = RIGHTS_UNREACHABLE;
+	else if (faccessat(AT_FDCWD, nearest, W_OK | X_OK, AT_EACCESS) != 0 ||
+		 (strcmp(nearest, datadir) == 0 && st.st_uid != user.uid))
+		rights = RIGHTS_DENIED;
 	owner_euid_restore(&saved_ids);
+	return rights;
 }
 
+/* pcsd reports no owners and modes, so the marks of gaussha prepare stand in
+ * for them. */
 static void
 observe_peer(
     const char *node, const struct instance *instance, struct create_peer *peer)
 {
-	char version[PATH_MAX + 16], lost[PATH_MAX + 16],
-	    program[PATH_MAX + 16];
-	char datadir[PATH_MAX];
-	const char *paths[] = { version, "/etc/corosync/corosync.conf", lost,
-		program, NULL, NULL };
-	bool exist[5];
+	enum {
+		DATA,
+		PARENT,
+		VERSION,
+		LOST,
+		PROGRAM,
+		CLUSTER,
+		NO_DATA,
+		NO_PARENT,
+		NO_HOME,
+		COUNT
+	};
+	g_autofree char *parent = g_path_get_dirname(instance->datadir);
+	g_autofree char *sibling =
+	    g_build_filename(parent, CREATE_UNFINISHED, NULL);
+	g_auto(GStrv) paths = g_new0(char *, COUNT + 1);
+	bool exist[COUNT];
 
-	snprintf(version, sizeof(version), "%s/PG_VERSION", instance->datadir);
-	snprintf(lost, sizeof(lost), "%s/lost+found", instance->datadir);
-	snprintf(
-	    program, sizeof(program), "%s/bin/gs_ctl", instance->gausshome);
-	strcpy(datadir, instance->datadir);
-	paths[4] = dirname(datadir);
+	paths[DATA] = g_strdup(instance->datadir);
+	paths[PARENT] = g_strdup(parent);
+	paths[VERSION] = g_strconcat(instance->datadir, "/PG_VERSION", NULL);
+	paths[LOST] = g_strconcat(instance->datadir, "/lost+found", NULL);
+	paths[PROGRAM] = g_strconcat(instance->gausshome, "/bin/gs_ctl", NULL);
+	paths[CLUSTER] = g_strdup(COROSYNC_FILE);
+	paths[NO_DATA] = pcsd_marks_denial(instance->datadir);
+	paths[NO_PARENT] = pcsd_marks_denial(parent);
+	paths[NO_HOME] = pcsd_marks_denial(instance->gausshome);
 	memset(peer, 0, sizeof(*peer));
-	if (!pcsd_files_exist(node, paths, exist, &peer->silence))
+	if (!pcsd_files_exist(
+		node, (const char *const *)paths, exist, &peer->silence))
 		return;
-	peer->content = exist[0] ? CONTENT_UNPROVEN : CONTENT_NONE;
-	peer->lacks_cluster = !exist[1];
-	peer->has_lost_found = exist[2];
-	peer->lacks_programs = !exist[3];
-	peer->lacks_parent = !exist[4];
+	peer->content = exist[VERSION] ? CONTENT_UNPROVEN : CONTENT_NONE;
+	peer->lacks_cluster = !exist[CLUSTER];
+	peer->has_lost_found = exist[LOST];
+	peer->lacks_programs = !exist[PROGRAM];
+	peer->lacks_parent = !exist[PARENT];
+	peer->denies_programs = exist[NO_HOME];
+	peer->denies_data = exist[exist[DATA] ? NO_DATA : NO_PARENT];
+	peer->needs_root =
+	    !exist[DATA] &&
+	    create_observe_rights(sibling, instance->owner) != RIGHTS_SUFFICE;
 }
 
 static bool
@@ -523,7 +545,8 @@ observe_data(const struct arguments *arguments, struct create_facts *facts)
 		observe_ports(facts);
 		create_observe_directory(
 		    datadir, facts->owner, "/etc/fstab", &facts->directory);
-		create_observe_rights(datadir, facts->owner, &facts->directory);
+		facts->directory.rights =
+		    create_observe_rights(datadir, facts->owner);
 		return;
 	}
 	facts->data = runs ? CREATE_DATA_SERVES : CREATE_DATA_STOPPED;

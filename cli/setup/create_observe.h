@@ -34,15 +34,18 @@ enum create_data {
 #define CREATE_UNFINISHED "gaussha.new"
 #define CREATE_FINISHED   "gaussha.made"
 
+/* Whether the owner can create a database in a directory. */
+enum create_rights {
+	RIGHTS_SUFFICE,
+	RIGHTS_UNREACHABLE, /* the owner cannot enter a directory above it */
+	RIGHTS_DENIED, /* it is another user's, or the owner cannot create it */
+};
+
 /* This node's data directory, if it has no database. */
 struct create_directory {
 	char unmounted[PATH_MAX]; /* an unmounted mount point above it, or "" */
 	char stray[NAME_MAX + 1]; /* a file that is in the way, or "" */
-	/* The owner cannot enter a directory above it. */
-	bool is_unreachable;
-	/* It is another user's, or is missing and the owner cannot create it.
-	 */
-	bool is_denied;
+	enum create_rights rights;
 	/*
 	 * The directory has only the files that the resource agent writes into
 	 * an empty directory: NO_DATA_PLACEHOLDER_FILES.
@@ -62,7 +65,13 @@ struct create_peer {
 	bool lacks_parent;    /* the directory above the data is missing */
 	bool has_lost_found;  /* the data directory has lost+found */
 	bool lacks_programs;  /* GAUSSHOME has no gs_ctl */
-	struct why silence;   /* why pcsd did not answer, or "" */
+	/* Marks of gaussha prepare: the owner cannot start the programs, or
+	 * cannot use or create the data directory. */
+	bool denies_programs, denies_data;
+	/* The data directory is missing there, and only root could create it
+	 * here. */
+	bool needs_root;
+	struct why silence; /* why pcsd did not answer, or "" */
 };
 
 /* A host's properties, as reported by its pcsd. */
@@ -158,9 +167,8 @@ bool create_directory_has_data(const char *datadir);
 void create_observe_directory(const char *datadir, const char *owner,
     const char *fstab, struct create_directory *ret_directory);
 
-/* Sets is_unreachable and is_denied. */
-void create_observe_rights(
-    const char *datadir, const char *owner, struct create_directory *directory);
+enum create_rights create_observe_rights(
+    const char *datadir, const char *owner);
 
 /* Fills in facts->peers and has_record, if pcs is authorised and the plan
  * depends on them. */

@@ -82,11 +82,31 @@ check_peer_paths(
 		findings_add(findings, SEVERITY_FAULT, database,
 		    "%s has no openGauss in %s: install it there, for example with gaussha prepare --archive FILE",
 		    node, facts->adopt.instance.gausshome);
+	else if (peer->denies_programs)
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"gaussha prepare has found that %s cannot run openGauss in %s on %s",
+			facts->owner, facts->adopt.instance.gausshome, node),
+		    "gaussha prepare   # on %s", node);
 	if (peer->lacks_parent)
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"the directory above %s is missing on %s", directory,
 			node),
+		    "install -d -m 700 -o %s %s   # on %s", facts->owner,
+		    directory, node);
+	else if (peer->denies_data)
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"gaussha prepare has found that %s cannot use %s on %s",
+			facts->owner, directory, node),
+		    "install -d -m 700 -o %s %s && gaussha prepare   # on %s",
+		    facts->owner, directory, node);
+	else if (peer->needs_root)
+		findings_set_remedy(
+		    findings_add(findings, SEVERITY_FAULT, database,
+			"%s is missing on %s, and %s may not write in the directory above it here",
+			directory, node, facts->owner),
 		    "install -d -m 700 -o %s %s   # on %s", facts->owner,
 		    directory, node);
 	else if (peer->has_lost_found && peer->content == CONTENT_NONE)
@@ -129,11 +149,11 @@ check_local_directory(
 		findings_add(findings, SEVERITY_FAULT, database,
 		    "%s has no database, but other files, such as %s: move them away, or name another directory with --datadir",
 		    directory, local->stray);
-	else if (local->is_unreachable)
+	else if (local->rights == RIGHTS_UNREACHABLE)
 		findings_add(findings, SEVERITY_FAULT, database,
 		    "%s cannot reach %s, because a part of that path is closed or is no directory: correct that, or name another directory with --datadir",
 		    facts->owner, directory);
-	else if (local->is_denied)
+	else if (local->rights == RIGHTS_DENIED)
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"%s may not create a database in %s", facts->owner,

@@ -3,6 +3,8 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <glib.h>
+#include <glob.h>
 #include <inttypes.h>
 #include <json-c/json.h>
 #include <limits.h>
@@ -18,6 +20,7 @@
 #include "cli/cluster/json_table.h"
 #include "cli/items.h"
 #include "cli/setup/plan_host.h"
+#include "cli/setup/prepare_observe.h"
 #include "cli/tool.h"
 #include "fencing/decide_watchdog.h"
 #include "gauss/files/small_file.h"
@@ -185,7 +188,7 @@ bool
 pcsd_files_exist(const char *node, const char *const paths[], bool ret_exist[],
     struct why *why)
 {
-	static char field[2 * PATH_MAX];
+	static char field[4 * PATH_MAX];
 	static const char *const argv[] = { "curl", "--disable", "--silent",
 		"--show-error", "--fail", "--insecure", "--globoff",
 		"--noproxy", "*", "--config", "-", "--data-urlencode", field,
@@ -377,8 +380,42 @@ write_number(const char *subject, uint32_t number)
 	}
 }
 
+char *
+pcsd_marks_denial(const char *directory)
+{
+	return g_strdup_printf(
+	    DIRECTORY "/%08" PRIx32 ".denied", fingerprint_hash(directory));
+}
+
+static void
+write_denial(const char *directory)
+{
+	g_autofree char *path = pcsd_marks_denial(directory);
+
+	(void)g_file_set_contents(path, "", 0, NULL);
+}
+
+static void
+write_denials(const struct prepare_facts *facts)
+{
+	glob_t found = { 0 };
+
+	if (facts->trial.gausshome[0] != '\0')
+		write_denial(facts->trial.gausshome);
+	if (create_observe_rights(USUAL_DIRECTORY "/" CREATE_UNFINISHED,
+		facts->owner) != RIGHTS_SUFFICE)
+		write_denial(USUAL_DIRECTORY);
+	(void)glob(USUAL_DIRECTORY "/*", 0, NULL, &found);
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		if (create_observe_rights(found.gl_pathv[i], facts->owner) !=
+		    RIGHTS_SUFFICE)
+			write_denial(found.gl_pathv[i]);
+	globfree(&found);
+}
+
 void
-pcsd_marks_write(const char *gausshome, uint32_t release, unsigned watchdog_s)
+pcsd_marks_write(const char *gausshome, const struct prepare_facts *facts,
+    unsigned watchdog_s)
 {
 	const struct dirent *entry;
 	struct statvfs fs;
@@ -392,7 +429,8 @@ pcsd_marks_write(const char *gausshome, uint32_t release, unsigned watchdog_s)
 	while ((entry = readdir(directory)) != NULL)
 		(void)unlinkat(dirfd(directory), entry->d_name, 0);
 	closedir(directory);
-	write_number(gausshome, release);
+	write_denials(facts);
+	write_number(gausshome, facts->release);
 	write_number(WATCHDOG_DEFAULT, watchdog_s);
 	if (statvfs(USUAL_DATADIR, &fs) == 0 ||
 	    statvfs(USUAL_DIRECTORY, &fs) == 0) {

@@ -11,6 +11,7 @@
 
 #include "cli/setup/create_observe.h"
 
+struct prepare_facts;
 struct why;
 
 /*
@@ -84,11 +85,18 @@ struct pcsd_marks {
 
 /*
  * Stores openGauss's version, the free space for the default data directory,
- * and the lowest tolerance for stalls that a watchdog allows, where another
- * node can read them through pcsd. After a failure they are unknown.
+ * the lowest tolerance for stalls that a watchdog allows, and the directories
+ * that the database's owner cannot use. After a failure they are unknown.
  */
-void pcsd_marks_write(
-    const char *gausshome, uint32_t release, unsigned watchdog_s);
+void pcsd_marks_write(const char *gausshome, const struct prepare_facts *facts,
+    unsigned watchdog_s);
+
+/*
+ * Returns the file that exists if the owner could not use this directory. Only
+ * GAUSSHOME, USUAL_DIRECTORY and the directories in that are judged. The caller
+ * frees the result.
+ */
+char *pcsd_marks_denial(const char *directory);
 
 /*
  * Reads the numbers that pcsd_marks_write() has stored on another node for

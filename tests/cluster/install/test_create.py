@@ -321,6 +321,22 @@ class Create(unittest.TestCase):
             self.on(node, f"test ! -e {COROSYNC_CONF} && test -d '{words[-1]}'")
         self.make(*words)
 
+    def test_paths_that_the_owner_cannot_use_on_another_node_are_refused(self):
+        self.bare(2)
+        self.on("n2", "chown root /var/lib/opengauss && chmod 700 /opt")
+        self.lab.exec_("n2", *new_hosts.PREPARE, timeout=CREATE_S)
+        said = self.refused("n1", "n2")
+        self.assertIn(f"omm cannot use {database.DATADIR} on n2", said)
+        self.assertIn("omm cannot run openGauss in /opt/openGauss on n2", said)
+        self.on("n2", "chown omm /var/lib/opengauss && chmod 755 /opt")
+        new_hosts.prepare(self.lab, ["n2"])
+        for node in ("n1", "n2"):
+            self.on(node, f"mkdir /opt/data && test ! -e {COROSYNC_CONF}")
+        self.on("n1", "install -d -m 700 -o omm /opt/data/db")
+        words = ("n1", "n2", "--datadir", "/opt/data/db")
+        self.on("n2", re.search("type: (install .*)# on n2", self.refused(*words))[1])
+        self.assertIn("pcs resource create db ", self.create(*words).stdout)
+
     def wait_closed(self, node):
         self.lab.wait_until(lambda: not firewalld.reaches(self.lab, "client", node, PCSD_PORT),
                             CLOSED_S, f"the client does not reach pcsd of {node}", 0.5)

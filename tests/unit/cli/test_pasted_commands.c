@@ -145,7 +145,8 @@ create(void)
 	facts.nnodes = 3;
 	facts.peers[1].content = CONTENT_UNPROVEN;
 	facts.adopt.is_alone = facts.adopt.has_wide_socket = true;
-	facts.peers[2].lacks_parent = facts.directory.is_denied = true;
+	facts.peers[2].lacks_parent = true;
+	facts.directory.rights = RIGHTS_DENIED;
 	for (unsigned step = 0; step < 5; step++) {
 		if (step == 1)
 			strcpy(facts.directory.unmounted, text);

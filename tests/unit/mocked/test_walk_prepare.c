@@ -154,9 +154,10 @@ fitness_try_start(
 }
 
 void
-pcsd_marks_write(const char *gausshome, uint32_t release, unsigned watchdog_s)
+pcsd_marks_write(const char *gausshome, const struct prepare_facts *facts,
+    unsigned watchdog_s)
 {
-	(void)release, (void)watchdog_s;
+	(void)facts, (void)watchdog_s;
 	host->has_marks = strcmp(gausshome, PREPARE_GAUSSHOME) == 0;
 }
 

@@ -927,7 +927,17 @@ paths_are_checked_on_all_nodes_before_any_change(void)
 	CHECK(IS_EQ(count_faults(), 3) && is_said("n2 has no openGauss") &&
 	      is_said("on n2 has no database, but lost+found"));
 	begin(3);
-	facts.directory.is_denied = true;
+	facts.peers[1].denies_programs = facts.peers[2].denies_data = true;
+	CHECK(IS_EQ(count_faults(), 2) &&
+	      is_said("omm cannot run openGauss in") &&
+	      is_said("omm cannot use /data/db on n3") &&
+	      has_remedy("gaussha prepare   # on n2"));
+	begin(3);
+	facts.peers[1].needs_root = true;
+	CHECK(IS_EQ(count_faults(), 1) &&
+	      has_remedy("install -d -m 700 -o omm /data/db   # on n2"));
+	begin(3);
+	facts.directory.rights = RIGHTS_DENIED;
 	CHECK(IS_EQ(count_faults(), 1) && has_remedy("# on every node"));
 	begin(3);
 	strcpy(facts.adopt.instance.datadir, "db");
@@ -937,14 +947,13 @@ paths_are_checked_on_all_nodes_before_any_change(void)
 static const char *
 rights_in(const char *name)
 {
-	struct create_directory directory = { .is_denied = false };
+	static const char *const names[] = { [RIGHTS_SUFFICE] = "",
+		[RIGHTS_UNREACHABLE] = "unreachable",
+		[RIGHTS_DENIED] = "denied" };
 	char path[PATH_MAX];
 
 	snprintf(path, sizeof(path), "%s/%s", top, name);
-	create_observe_rights(path, "nobody", &directory);
-	return directory.is_unreachable ? "unreachable"
-	       : directory.is_denied    ? "denied"
-					: "";
+	return names[create_observe_rights(path, "nobody")];
 }
 
 static void
