@@ -3,7 +3,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <termios.h>
@@ -109,22 +111,41 @@ choose_password(char ret_password[PASSWORD_MAX], struct why *why)
 	    ATTEMPTS);
 }
 
-static void
-warn_of_file(const char *file)
+/* Returns true if other users can reach the file and read it. */
+static bool
+is_readable(const char *file)
 {
+	g_autofree char *path = realpath(file, NULL);
+	mode_t needed = S_IRGRP | S_IROTH;
 	struct stat st;
+
+	for (; path != NULL && path[0] != '\0'; *strrchr(path, '/') = '\0') {
+		if (stat(path, &st) != 0 || (st.st_mode & needed) == 0)
+			return false;
+		needed = S_IXGRP | S_IXOTH;
+	}
+	return path != NULL;
+}
+
+/* Returns true and sets *why if another user can read or change the file. */
+static bool
+is_exposed(const char *file, struct why *why)
+{
 	struct why how;
 
-	if (stat(file, &st) != 0 || !S_ISREG(st.st_mode))
-		return;
+	if (!g_file_test(file, G_FILE_TEST_IS_REGULAR))
+		return false;
 	if (file_find_writer(file, 0, &how))
-		language_line(stderr,
-		    "gaussha: warning: another user can change the password file, and so become root on all nodes: %s",
+		why_set(why,
+		    "another user can change the password file, and so become root on all nodes: %s",
 		    how.text);
-	else if ((st.st_mode & (S_IRGRP | S_IROTH)) != 0)
-		language_line(stderr,
-		    "gaussha: warning: the mode of %s lets other users read a password that is equal to root on all nodes: change it with chmod 600",
+	else if (is_readable(file))
+		why_set(why,
+		    "the mode of %s lets other users read a password that is equal to root on all nodes: change it with chmod 600",
 		    file);
+	else
+		return false;
+	return true;
 }
 
 /*
@@ -182,6 +203,7 @@ bool
 password_read(const char *file, enum password_use use,
     char ret_password[PASSWORD_MAX], struct why *why)
 {
+	struct why exposure;
 	bool done;
 
 	if (file[0] != '\0')
@@ -194,17 +216,21 @@ password_read(const char *file, enum password_use use,
 		done = choose_password(ret_password, why);
 	else
 		done = prompt_password(CHOOSE, ret_password, why);
-	if (done && file[0] != '\0')
-		warn_of_file(file);
-	if (done && may_be_cut(ret_password))
+	if (!done)
+		return false;
+	if (is_exposed(file, &exposure)) {
+		if (use == PASSWORD_NEW)
+			return why_fail(why, "%s", exposure.text);
+		language_line(stderr, "gaussha: warning: %s", exposure.text);
+	}
+	if (may_be_cut(ret_password))
 		language_line(stderr,
 		    "gaussha: warning: only the first %d bytes of the password count",
 		    PASSWORD_MAX - 1);
-	if (done && use == PASSWORD_NEW && is_short(ret_password))
-		language_line(stderr,
-		    "gaussha: warning: the password of hacluster is equal to root on all nodes, but has fewer than %d characters",
-		    PASSWORD_LEAST);
-	return done;
+	return use != PASSWORD_NEW || !is_short(ret_password) ||
+	       why_fail(why,
+		   "the password of hacluster is equal to root on all nodes, but has fewer than %d characters",
+		   PASSWORD_LEAST);
 }
 
 /* Returns a descriptor from which a child process can read text and a newline,

@@ -28,10 +28,8 @@ bool password_read_file(
  * Reads the password from the first line of file, which may be a pipe. If file
  * is "", prompts on the terminal without echo, or reads standard input.
  *
- * At a terminal a new password must be long enough, and is typed twice.
- * Otherwise a short or truncated password causes only a warning, as does a file
- * that other users can read or change, because scripts must keep working.
- * Returns false and sets *why on failure.
+ * A new password must be long enough, and not come from a file that other users
+ * can read or change. At a terminal it is typed twice.
  */
 bool password_read(const char *file, enum password_use use,
     char ret_password[PASSWORD_MAX], struct why *why);

@@ -246,16 +246,15 @@ class Prepare(unittest.TestCase):
         said = self.type_at_terminal("n7", "long enough", "long enough")
         self.assertNotIn("long enough", said)
         self.assert_password("n7", "long enough")
-        # Scripts keep working.
-        self.on("n7", "printf 'x\\r\\n' >/root/weak; chmod 644 /root/weak; "
-                "printf '%0256d' 0 >/root/long")
-        done = self.prepare("n7", "--password-file", "/root/weak")
-        self.assertEqual(done.returncode, 0)
-        self.assertRegex(done.stderr, "(?s)lets other users read.*fewer than 8 characters")
-        self.assert_password("n7", "x")
-        self.on("n7", "chown nobody /root/weak")
-        self.assertIn("another user can change the password file",
-                      self.prepare("n7", "--password-file", "/root/weak").stderr)
+        self.on("n7", "printf 'x\\r\\n' >/root/weak; printf '%0256d' 0 >/root/long; "
+                "echo 'known to all' >/etc/known; chmod 644 /etc/known; "
+                "install -m 600 -o nobody /etc/known /root/foreign")
+        for file, reason in (("/root/weak", "fewer than 8 characters"), ("/etc/known", "lets other users read"),
+                             ("/root/foreign", "another user can change the password file")):
+            done = self.prepare("n7", "--password-file", file)
+            self.assertEqual(done.returncode, 1, file)
+            self.assertIn(reason, done.stderr)
+        self.assert_password("n7", "long enough")
         self.assertIn("only the first 255 bytes",
                       self.prepare("n7", "--password-file", "/root/long").stderr)
         self.assert_password("n7", 255 * "0")
