@@ -616,9 +616,9 @@ describe(void *state, const struct driver_attempt *attempt,
 		return false;
 	if (backup_storage_is_exposed(
 		&storage->owner, storage->place.archive, &problem))
-		language_line(stdout,
-		    "Warning: %s. Whoever can change the storage can become the database's superuser.",
-		    problem.text);
+		return why_fail(why,
+		    "%s, and whoever can change the storage can become the database's superuser: let only root and %s own and write it",
+		    problem.text, storage->owner.owner);
 	if (setup->with_cron[0] != '\0')
 		language_line(stdout,
 		    "%s still has " BACKUP_FORMER_CRON

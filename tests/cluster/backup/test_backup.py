@@ -61,13 +61,16 @@ class Backups(Backing):
     def test_backups_outlast_faults_of_the_storage_and_of_nodes(self):
         run_steps(self)
 
-    def step_a_directory_that_is_not_shared_is_refused(self):
+    def step_a_directory_that_is_not_shared_or_open_to_all_is_refused(self):
         self.shell(self.primary, f"mkdir {STORAGE}")
         self.assertEqual(self.tick(), [])
         self.hide_storage(self.other)
         self.assertIn(f"{self.other}: {STORAGE} is not the same directory", self.shell(
             self.primary, f"gaussha backup setup {STORAGE} --keep 2 --yes", check=False))
-        self.shell(self.other, f"umount {STORAGE}")
+        self.shell(self.other, f"umount {STORAGE}; chmod 777 {STORAGE}")
+        self.assertIn(f"every user can write to {STORAGE}, and", self.shell(
+            self.primary, f"gaussha backup setup {STORAGE} --keep 2 --yes", check=False))
+        self.shell(self.other, f"chmod 755 {STORAGE}")
         self.assertIn("Nothing was changed", self.shell(
             self.primary, f"gaussha backup setup {STORAGE} --keep 2 --dry-run"))
         self.assertEqual(self.shell(self.primary, f"ls -A {STORAGE}"), "")
