@@ -131,6 +131,12 @@ class Exporter(unittest.TestCase):
         self.assertIn('failed the database says: relation "gaussha_history" does not exist',
                       self.send()[0])
 
+    def test_a_superuser_is_refused(self):
+        self.postgres.sql("ALTER ROLE gaussha SUPERUSER")
+        self.addCleanup(self.postgres.sql, "ALTER ROLE gaussha NOSUPERUSER")
+        self.assertEqual(self.send("7 1700000000 n1 n2 a"),
+                         ["failed the user is a superuser: name an ordinary one"])
+
     def test_a_role_that_may_not_insert_is_told(self):
         self.postgres.sql("REVOKE INSERT ON gaussha_history FROM gaussha")
         self.assertEqual(self.send("7 1700000000 n1 n2 a"),

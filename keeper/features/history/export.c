@@ -33,6 +33,29 @@ ignore_row(void *context, const char *const columns[])
 	return true;
 }
 
+static bool
+read_flag(void *context, const char *const columns[])
+{
+	*(bool *)context = columns[0] == NULL || columns[0][0] != 'f';
+	return true;
+}
+
+/* A statement runs the functions in a table's indexes and triggers with the
+ * session's rights, and the password lies on every node of every cluster. */
+static bool
+check_user(struct session *session, struct moment deadline, struct why *why)
+{
+	bool is_superuser = true;
+
+	return session_ask(session, deadline,
+		   "SELECT rolsuper FROM pg_catalog.pg_roles "
+		   "WHERE rolname = current_user",
+		   1, read_flag, &is_superuser, why) &&
+	       (!is_superuser ||
+		   why_fail(
+		       why, "the user is a superuser: name an ordinary one"));
+}
+
 /* Checks that the tables exist and can be read. */
 static bool
 check_tables(struct session *session, struct moment deadline, struct why *why)
@@ -204,7 +227,8 @@ write_events(struct session *session, const struct export_request *request,
     bool (*send_answer)(const struct export_request_answer *answer),
     struct why *why)
 {
-	if (!check_tables(session, deadline, why))
+	if (!check_user(session, deadline, why) ||
+	    !check_tables(session, deadline, why))
 		return false;
 	for (unsigned i = 0; i < request->n && i < HISTORY_MAX; i++) {
 		const struct export_promotion *entry = &request->entries[i];
