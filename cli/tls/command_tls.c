@@ -188,8 +188,14 @@ conclude(const struct tls_run *it, struct why *why)
 		return why_fail(why,
 		    "some rules still admit clients without TLS: %s",
 		    it->plan.notes[0].text);
-	output_line_format(stdout,
-	    "All nodes have the certificate, which expires in %d days.", days);
+	if (nodes->voters[0] == '\0')
+		output_line_format(stdout,
+		    "All nodes have the certificate, which expires in %d days.",
+		    days);
+	else
+		output_line_format(stdout,
+		    "The certificate expires in %d days. All nodes have it except %s, where the user %s does not exist; run gaussha tls renew before the database runs there.",
+		    days, nodes->voters, nodes->owner);
 	if (!tls_nodes_have_site_certificate(nodes))
 		output_line_format(stdout,
 		    "Clients verify it with a copy of " TLS_CLIENTS_FILE ".",

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -71,7 +72,10 @@ serve_read(const void *arguments, struct json *data, struct why *why)
 {
 	const struct tls_files *request = arguments;
 	char directory[TLS_PATH_MAX];
+	static struct account owner;
 
+	if (account_find_named(request->owner, &owner))
+		json_text(data, "owner", owner.name);
 	return name_directory(request->database, directory, why) &&
 	       add_identity(data, "server", directory, SERVER, why) &&
 	       add_identity(data, "authority", directory, AUTHORITY, why);
@@ -80,15 +84,11 @@ serve_read(const void *arguments, struct json *data, struct why *why)
 /* Returns a descriptor of the directory, or -1. Root owns it and those above
  * it, so the owner cannot redirect a write. */
 static int
-make_directory(char *path)
+make_directory(const char *path)
 {
 	(void)umask(022);
-	for (char *slash = path; (slash = strchr(slash + 1, '/')) != NULL;) {
-		*slash = '\0';
-		(void)mkdir(path, 0755);
-		*slash = '/';
-	}
-	(void)mkdir(path, 0755);
+	if (g_mkdir_with_parents(path, 0755) != 0)
+		return -1;
 	return open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 }
 
@@ -121,7 +121,7 @@ replace_authority(const char *directory, int fd, const char *authority)
 /* A certificate without its authority counts as the site's own. So the
  * authority is written before the certificate, and removed after it. */
 static bool
-write_files(char *directory, const struct tls_files *files, uid_t owner,
+write_files(const char *directory, const struct tls_files *files, uid_t owner,
     struct why *why)
 {
 	bool is_own = files->authority[0] != '\0';

@@ -28,7 +28,9 @@ struct tls_files {
 	const char *server, *authority;
 };
 
-/* The second writes nothing on a node that lacks the owner's account. */
+/* A node that lacks the owner's account cannot run the database, and gets no
+ * key: the first command replies with no owner, and the second writes nothing.
+ */
 extern const struct envelope_command tls_files_read_command,
     tls_files_write_command;
 

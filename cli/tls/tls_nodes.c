@@ -133,7 +133,7 @@ ask_nodes(struct tls_nodes *nodes, const struct envelope_command *command,
 static void
 choose_identities(struct tls_nodes *nodes)
 {
-	nodes->server[0] = nodes->authority[0] = '\0';
+	nodes->server[0] = nodes->authority[0] = nodes->voters[0] = '\0';
 	nodes->differ = false;
 	for (unsigned i = 0; i < nodes->n; i++) {
 		const struct tls_files *files = nodes->all[i]->data;
@@ -152,10 +152,14 @@ choose_identities(struct tls_nodes *nodes)
 	for (unsigned i = 0; i < nodes->n; i++) {
 		const struct tls_files *files = nodes->all[i]->data;
 
-		nodes->differ |=
-		    files != NULL &&
-		    (strcmp(files->server, nodes->server) != 0 ||
-			strcmp(files->authority, nodes->authority) != 0);
+		if (files == NULL)
+			continue;
+		if (files->owner[0] == '\0')
+			items_join(nodes->voters, sizeof(nodes->voters),
+			    nodes->all[i]->name);
+		else if (strcmp(files->server, nodes->server) != 0 ||
+			 strcmp(files->authority, nodes->authority) != 0)
+			nodes->differ = true;
 	}
 }
 
@@ -180,7 +184,9 @@ tls_nodes_observe(const char *database, const char *datadir, const char *vips,
 	add_nodes(nodes, &corosync);
 	list_nodes(nodes, &corosync, primary);
 	if (!ask_nodes(nodes, &tls_files_read_command,
-		&(struct tls_files){ .database = nodes->database }, why))
+		&(struct tls_files){
+		    .database = nodes->database, .owner = nodes->owner },
+		why))
 		return false;
 	choose_identities(nodes);
 	return true;

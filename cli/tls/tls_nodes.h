@@ -19,6 +19,7 @@ struct tls_nodes {
 	char database[CIB_NAME_MAX], owner[ACCOUNT_NAME_MAX];
 	char names[TLS_NAMES_MAX]; /* what a new certificate would name */
 	char silent[WHY_MAX / 2];  /* the nodes that are off */
+	char voters[WHY_MAX / 2];  /* those without the owner's account */
 	/*
 	 * The identity that clients see, or else that of any node, and the
 	 * authority that has signed it. A site's own has no authority.
