@@ -6,12 +6,13 @@ import functools
 import glob
 import itertools
 import os
+import re
 import select
 import subprocess
 import time
 
 from tests.harness import database, saved
-from tests.harness.created import Created, client_changes
+from tests.harness.created import CREATE_S, Created, client_changes
 from tests.harness.database import CLIENT_DATABASE, CLIENT_USER, DATADIR, OWNER
 from tests.lab.cluster import LabError
 
@@ -38,6 +39,8 @@ vacuum analyze pgbench_accounts
 """
 BULK = "insert into pgbench_history (aid, filler) select generate_series(1, 1000), repeat('x', 1000)"
 STEADY = ("--client=4", "--rate=50")
+RATES = {"rate-write": (), "rate-read": ("--select-only",), "rate-login": ("--select-only", "--connect")}
+RATE_S = 8
 # Holds logged-in sessions, and replaces those that end.  Prints a line when it has all.
 POOL = """
 import psycopg2, resource, select, sys, time
@@ -89,7 +92,7 @@ def fill(lab, node, statements):
     run_program(lab, node, "gs_ctl", "stop")
 
 
-def install(lab, node, schemas=tuple(SCALES)):
+def install(lab, node, schemas):
     """Gives the node a stopped instance with the tables.  Filling takes minutes, so it is kept."""
     statements = ";".join(TABLES.format(schema=schema, scale=SCALES[schema], user=CLIENT_USER)
                           for schema in schemas)
@@ -105,18 +108,26 @@ def install(lab, node, schemas=tuple(SCALES)):
 class Loaded(Created):
     """gaussha create finds the tables on the first node."""
 
+    schemas = tuple(SCALES)
+
     def before_create(self):
-        install(self.lab, "n1")
+        install(self.lab, "n1", self.schemas)
 
     def after_create(self):
-        """The instance admits the client already."""
+        """The instance admits the client already.  It gets TLS, as a new one has."""
+        if not self.root:
+            self.lab.exec_("n1", "gaussha", "tls", "on", "--apply", "--yes", timeout=CREATE_S, check=True)
+
+
+class Plain(Loaded):
+    def after_create(self):
+        """TLS stays off."""
 
 
 class Sized(Loaded):
     """Has the small tables, and another database that brings it to a size."""
 
-    def before_create(self):
-        install(self.lab, "n1", ["small"])
+    schemas = ("small",)
 
     def sql(self, *statements, **options):
         return database.sql(self.lab, self.need_primary(), *statements, timeout=FILL_S, **options)
@@ -169,6 +180,20 @@ def on_client(stage, *command, **options):
             child.terminate()
 
 
+def find_pgbench():
+    """Debian's wrapper would cost CPU time during the failover."""
+    return max(glob.glob("/usr/lib/postgresql/*/bin/pgbench"), default="pgbench")
+
+
+def rate(stage, options):
+    """Transactions per second of pgbench at full speed."""
+    printed = stage.lab.exec_(
+        "client", find_pgbench(), "--no-vacuum", f"--time={RATE_S}", "--client=4", "--protocol=prepared",
+        *options, f"{database.conninfo(stage.host)} options=-csearch_path=small",
+        timeout=RATE_S + 60, check=True).stdout
+    return float(re.search(r"^tps = ([\d.]+)", printed, re.MULTILINE)[1])
+
+
 def pgbench(stage, load, conninfo):
     """pgbench ends when it loses its connections, so a loop starts it again."""
     options = ["--no-vacuum", "--time=3600", "--protocol=prepared", *load.options]
@@ -176,9 +201,7 @@ def pgbench(stage, load, conninfo):
         with open(f"{stage.lab.state}/load.sql", "w", encoding="ascii") as file:
             file.write(load.script)
         options.append(f"--file={file.name}")
-    # Debian's wrapper would cost CPU time during the failover.
-    program = max(glob.glob("/usr/lib/postgresql/*/bin/pgbench"), default="pgbench")
-    return on_client(stage, "sh", "-c", 'while :; do "$@"; sleep 1; done', "sh", program, *options,
+    return on_client(stage, "sh", "-c", 'while :; do "$@"; sleep 1; done', "sh", find_pgbench(), *options,
                      f"{conninfo} options=-csearch_path={load.schema}", stdout=subprocess.DEVNULL)
 
 
