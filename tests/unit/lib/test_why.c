@@ -50,11 +50,11 @@ too_long_a_sentence_is_cut_and_marked(void)
 	memset(text, 'x', sizeof(text) - 1);
 	text[sizeof(text) - 1] = '\0';
 	why_set(&why, "%s", text);
-	CHECK_EQ(strlen(why.text), WHY_MAX - 1);
-	CHECK_STR(why.text + WHY_MAX - 6, "(...)");
+	CHECK_EQ(strlen(why.text), WHY_MAX - 2);
+	CHECK_STR(why.text + WHY_MAX - 7, "(...)");
 	why_prefix(&why, "prefix");
 	CHECK(IS_STRN(why.text, "prefix: xxx", 11));
-	CHECK_EQ(strlen(why.text), WHY_MAX - 1);
+	CHECK_EQ(strlen(why.text), WHY_MAX - 2);
 }
 
 static void
@@ -65,7 +65,20 @@ nobody_need_ask_why(void)
 	CHECK(1);
 }
 
-CHECK_CASES(a_sentence_replaces_the_one_before,
-    a_prefix_goes_in_front_of_the_sentence, a_prefix_alone_is_the_sentence,
-    a_sentence_may_quote_the_one_it_replaces,
+static void
+a_code_survives_a_prefix_and_not_a_new_sentence(void)
+{
+	struct why why = { "" };
+
+	CHECK(!why_fail_as(&why, WHY_NO_ROOM, "%600s", "full"));
+	why_prefix(&why, "cannot unpack");
+	CHECK_EQ(why_code(&why), WHY_NO_ROOM);
+	CHECK_EQ(strlen(why.text), WHY_MAX - 2);
+	why_set(&why, "something else");
+	CHECK_EQ(why_code(&why), WHY_GENERIC);
+}
+
+CHECK_CASES(a_code_survives_a_prefix_and_not_a_new_sentence,
+    a_sentence_replaces_the_one_before, a_prefix_goes_in_front_of_the_sentence,
+    a_prefix_alone_is_the_sentence, a_sentence_may_quote_the_one_it_replaces,
     too_long_a_sentence_is_cut_and_marked, nobody_need_ask_why)
