@@ -12,6 +12,7 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "lib/why.h"
+#include "protocol/keeper_calls.h"
 
 #define POLLS_PER_REQUEST 5
 #define SILENT_MS         5000
@@ -168,38 +169,35 @@ explain_pause(
  * is repeated until it has taken effect.
  */
 struct record_change {
-	const struct request *request;
+	const char *database;
+	bool is_paused;
 	unsigned npolls;
 	bool is_accepted;
 	struct why reply;
 	struct record_flags flags;
 };
 
-static void
-repeat_request(struct record_change *change)
-{
-	if (change->npolls++ % POLLS_PER_REQUEST == 0)
-		change->is_accepted =
-		    inquiry_send(change->request, &change->reply);
-}
-
 static enum driver_verdict
 poll_pause(void *context, struct why *why)
 {
 	struct record_change *change = context;
 
-	if (!read_flags(change->request->database, &change->flags, why))
+	if (!read_flags(change->database, &change->flags, why))
 		return DRIVER_REFUSE;
-	if (is_complete(&change->flags, change->request->flag))
+	if (is_complete(&change->flags, change->is_paused))
 		return DRIVER_DONE;
-	repeat_request(change);
+	if (change->npolls++ % POLLS_PER_REQUEST == 0)
+		change->is_accepted = keeper_pause(
+		    change->database, change->is_paused, &change->reply);
 	return DRIVER_WAIT;
 }
 
 bool
-follow_pause(const struct request *request, unsigned timeout_s, struct why *why)
+follow_pause(
+    const char *database, bool is_paused, unsigned timeout_s, struct why *why)
 {
-	struct record_change change = { .request = request };
+	struct record_change change = { .database = database,
+		.is_paused = is_paused };
 	enum driver_verdict verdict = driver_repeat(poll_pause, &change,
 	    FOLLOW_POLL_MS, (int64_t)timeout_s * 1000, why);
 
@@ -219,17 +217,19 @@ poll_rearm(void *context, struct why *why)
 {
 	struct record_change *change = context;
 
-	repeat_request(change);
-	if (!read_flags(change->request->database, &change->flags, why))
+	if (change->npolls++ % POLLS_PER_REQUEST == 0)
+		change->is_accepted =
+		    keeper_rearm(change->database, &change->reply);
+	if (!read_flags(change->database, &change->flags, why))
 		return DRIVER_REFUSE;
 	return change->is_accepted && !change->flags.is_spent ? DRIVER_DONE
 							      : DRIVER_WAIT;
 }
 
 bool
-follow_rearm(const struct request *request, unsigned timeout_s, struct why *why)
+follow_rearm(const char *database, unsigned timeout_s, struct why *why)
 {
-	struct record_change change = { .request = request };
+	struct record_change change = { .database = database };
 	enum driver_verdict verdict = driver_repeat(poll_rearm, &change,
 	    FOLLOW_POLL_MS, (int64_t)timeout_s * 1000, why);
 
@@ -290,20 +290,6 @@ is_waited_for(struct seen seen[NODES_MAX], const struct status_node *node)
 	return of->nnew < 2;
 }
 
-/* Requests that the keepers check the configuration files immediately.  Keepers
- * before 0.5.0 ignore this, but check the files every few seconds. */
-static void
-request_surveys(const char *database)
-{
-	static struct request request;
-	struct why why;
-
-	if (!inquiry_make(REQUEST_STATUS, database, &request, &why))
-		return;
-	request.flag = true;
-	(void)inquiry_send(&request, &why);
-}
-
 struct surveys {
 	const char *database;
 	struct seen seen[NODES_MAX];
@@ -328,7 +314,7 @@ poll_surveys(void *context, struct why *why)
 		return DRIVER_DONE;
 	/* The request is repeated, because a keeper accepts only one per
 	 * second. */
-	request_surveys(surveys->database);
+	(void)keeper_survey(surveys->database, why);
 	if (!surveys->is_announced &&
 	    moment_between_ms(surveys->begun, moment_now()) >= ANNOUNCE_MS) {
 		output_line(stdout,

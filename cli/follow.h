@@ -11,7 +11,6 @@
 #include "cli/admin/move_progress.h"
 #include "lib/moment.h"
 
-struct request;
 struct why;
 
 /* The keeper sends no notifications, so its status is polled. */
@@ -46,12 +45,11 @@ bool follow_move(struct move_progress *move, enum move_step target,
  * record can cause it to be dropped.
  */
 bool follow_pause(
-    const struct request *request, unsigned timeout_s, struct why *why);
+    const char *database, bool is_paused, unsigned timeout_s, struct why *why);
 
 /* Repeats REQUEST_REARM until the keepers' record allows the next failover.
  * Returns false and sets *why after a timeout. */
-bool follow_rearm(
-    const struct request *request, unsigned timeout_s, struct why *why);
+bool follow_rearm(const char *database, unsigned timeout_s, struct why *why);
 
 /* Waits until the keepers have read changed configuration files, which they do
  * every few seconds.  Returns once every running instance has reported the

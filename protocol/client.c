@@ -17,10 +17,11 @@
 #include "lib/log.h"
 #include "lib/socket_holder.h"
 #include "protocol/keeper_socket.h"
+#include "protocol/requests.h"
 
 struct client_frame {
 	struct qb_ipc_request_header header;
-	struct request request;
+	struct request_frame request;
 };
 
 /* One request to the keeper, and the result of the thread that sends it. */
@@ -166,8 +167,8 @@ free_exchange(struct client_exchange *exchange)
 
 /* Returns NULL and sets errno on failure. */
 static struct client_exchange *
-start_exchange(
-    const struct request *request, struct moment deadline, bool wants_text)
+start_exchange(const struct request_frame *request, size_t nrequest,
+    struct moment deadline, bool wants_text)
 {
 	size_t ntext = wants_text ? ANSWER_TEXT_MAX : 0;
 	struct client_exchange *exchange =
@@ -181,10 +182,8 @@ start_exchange(
 	exchange->until = deadline;
 	exchange->frame.header.id = (int32_t)request->kind;
 	exchange->frame.header.size =
-	    (int32_t)(offsetof(struct client_frame, request) +
-		      request_used_size(request));
+	    (int32_t)(offsetof(struct client_frame, request) + nrequest);
 	exchange->frame.request = *request;
-	exchange->frame.request.version = REQUEST_VERSION;
 	/*
 	 * Limit malloc() to one arena: creating a second arena would take
 	 * longer than the thread's work.
@@ -287,10 +286,14 @@ client_ask(const struct request *request, struct moment deadline,
 {
 	enum client_outcome outcome;
 	struct client_exchange *exchange;
+	struct request_frame frame;
+	size_t nframe = request_put(request, &frame, why);
 
+	if (nframe == 0)
+		return CLIENT_FAILED;
 	if (!await_former(deadline))
 		return report_timeout(why);
-	exchange = start_exchange(request, deadline, size > 0);
+	exchange = start_exchange(&frame, nframe, deadline, size > 0);
 	if (exchange == NULL) {
 		why_set(why,
 		    "cannot start a request to the keeper (gausshad): %s",
@@ -314,11 +317,11 @@ client_ask(const struct request *request, struct moment deadline,
 static bool
 is_checkpoint_running(const char *database, struct moment deadline)
 {
-	struct request request = { .kind = REQUEST_CHECKPOINT };
+	struct request request = { .kind = REQUEST_CHECKPOINT,
+		.database = database };
 	struct answer answer;
 	struct why why;
 
-	snprintf(request.database, sizeof(request.database), "%.63s", database);
 	return client_ask(&request,
 		   moment_earlier(deadline, moment_after(moment_now(), ASK_MS)),
 		   &answer, NULL, 0, &why) == CLIENT_ANSWERED &&

@@ -3,10 +3,10 @@
  * request.h - requests of agents and tools to the keeper of their node, and its
  * answers.
  *
- * Plain values of fixed size, between programs on one node. Some fields were
- * padding in older GaussHA versions, whose programs send 0 there. No request
- * blocks: a client repeats its request until the answer is final. request.c
- * asserts the layout of a request. A new value goes into request.extension.
+ * The table in requests.c describes each request, and keeper_calls.h sends
+ * those of the commands. No request blocks: a client repeats its request until
+ * the answer is final. A registration and an answer are sent as they lie in
+ * memory, so their layout must not change.
  */
 #ifndef PROTOCOL_REQUEST_H
 #define PROTOCOL_REQUEST_H
@@ -24,188 +24,47 @@
 #include "lib/moment.h"
 #include "lib/why.h"
 #include "protocol/qdevice.h"
+#include "protocol/remote_command.h"
 
-/* The keeper dispatches these by the table in request_handler.c. */
+/* Programs of different releases exchange these numbers. */
 enum request_kind {
-	/* An agent registers its database; see registration_accept(). Every
-	 * monitor repeats this, because the keeper may have been restarted. */
 	REQUEST_REGISTER = 1,
-	/*
-	 * Sent before the instance is stopped on purpose (demote, stop), so
-	 * that its end does not count as a failure. The database is not
-	 * promoted again until it has followed another primary, or no other
-	 * node may be promoted.
-	 */
 	REQUEST_STAND_DOWN,
-	/*
-	 * Sent after a stop action: the keeper stops watching the server, but
-	 * keeps the database's record.
-	 */
 	REQUEST_UNREGISTER,
-	/* A reload-agent action begins (agent_reload.h). The agent registers
-	 * only after it has examined the database; until then keepers must not
-	 * make Pacemaker compute a new transition. */
 	REQUEST_RELOAD,
-	/* Requests the permission to promote this node's database. */
 	REQUEST_GRANT_ASK,
-	/*
-	 * Returns the state of the promotion that REQUEST_GRANT_ASK has
-	 * requested.
-	 */
 	REQUEST_GRANT_STATE,
-	/* The promotion was abandoned: gs_ctl has exited and its file
-	 * "failover" is removed. Has no effect if there is no grant. */
 	REQUEST_GRANT_OVER,
-	/* With request->flag, forbids promotions; without it, allows them
-	 * again. */
 	REQUEST_PAUSE,
-	/*
-	 * Moves the primary to request->node; "" selects the best standby. The
-	 * answer is DONE once the switchover has begun; it then ends by itself,
-	 * with or without success. Repeat the request while the answer is
-	 * WAITING: the standby must first show that it receives WAL.
-	 */
 	REQUEST_SWITCHOVER,
-	/* Promotes request->node's database even if commits may be lost. */
 	REQUEST_FORCE,
-	/* With mode=lite, allows the next automatic failover. If REFUSED, the
-	 * reason says what is still missing. */
 	REQUEST_REARM,
-	/* Returns JSON for one database, or for all if no name is given:
-	   status_json_print(). */
 	REQUEST_STATUS,
 	REQUEST_HISTORY,
-	/* The quorum device reports its vote and requests the state of this
-	 * node: qdevice.h. */
 	REQUEST_VOTE_STATUS,
-	/*
-	 * An administrator confirms that request->node is off, and was off
-	 * before it could act alone. Send the request first without
-	 * request->flag; the answer then only describes the present situation
-	 * in `occasion`. Then send it with the flag and that occasion. DONE:
-	 * the quorum device is informed.
-	 */
 	REQUEST_OFF,
-	/*
-	 * Fences request->node. Repeat the request until the answer is DONE or
-	 * REFUSED. answer->why has the proof for DONE, and what the keeper
-	 * waits for with WAITING. request->database is empty.
-	 */
 	REQUEST_FENCE,
-	/* Lists the configured nodes in the answer's text, one line each:
-	 * NAME,ID,on or off. "on" means that its keeper is in the group. */
 	REQUEST_FENCE_LIST,
-	/*
-	 * Asks whether this node may have request->node fenced by another
-	 * device. Repeat the request until the answer is DONE or REFUSED.
-	 */
 	REQUEST_FENCE_GATE,
-	/*
-	 * Requests the virtual IP request->address for this node.
-	 * request->database is the database to which the address belongs, or ""
-	 * for any that is registered here. WAITING: another node may still have
-	 * the address. If the keeper waits for that node's lease to expire,
-	 * answer->around.primary has that node's name. The client may report a
-	 * fencing of that node in request->node and fenced_at_s. That ends the
-	 * wait too, if the fencing came after the node's last lease request.
-	 */
 	REQUEST_ADDRESS_ACQUIRE,
-	REQUEST_ADDRESS_LEFT, /* this node has removed the address */
-	/*
-	 * Reports that another machine answers for request->address, which the
-	 * keeper has granted to this node. Repeat the request while the answer
-	 * is WAITING: around.primary then names a member that has the address
-	 * without permission and is about to remove it. DONE: no member has the
-	 * address.
-	 */
+	REQUEST_ADDRESS_LEFT,
 	REQUEST_ADDRESS_CONFLICT,
-	/*
-	 * No cluster manages the database any more, so the keepers forget it,
-	 * and a database that is later adopted under this name starts afresh.
-	 * REFUSED while a node manages it.
-	 */
 	REQUEST_RELEASE,
-	/* Requests a restart or rebuild (request->action) of request->node's
-	 * standby. A rebuild copies from the node request->address, if that is
-	 * set. DONE when the message was sent; see standby_task_request(). */
 	REQUEST_TASK,
-	/*
-	 * The agent begins the restart or rebuild that REQUEST_TASK has
-	 * requested for its node. With DONE, answer->why names the node to
-	 * rebuild from, or is "" for the primary. See standby_task_claim().
-	 */
 	REQUEST_TASK_CLAIM,
-	/* A new machine replaces a node: every keeper changes the old address
-	 * (request->node) to the new one (request->address) in its database's
-	 * settings. */
 	REQUEST_NEW_PEER,
-	/*
-	 * Returns the state of the server: struct seen_server. REFUSED if the
-	 * keeper has not observed the server recently.
-	 */
 	REQUEST_SERVER,
-	/* The primary here is about to be stopped, and should write a
-	 * checkpoint: WAITING while it does. database is "" for all. */
 	REQUEST_CHECKPOINT,
-	/*
-	 * Requests the primary's settings for a node on which the database has
-	 * never run. They are sent in pieces, and request->action is the offset
-	 * of the wanted piece. DONE: struct primary_settings follows. WAITING:
-	 * the keeper has requested that piece from the other nodes.
-	 */
 	REQUEST_SETTINGS,
-	/*
-	 * Makes all nodes set the packet filter's rules of local_access=owner,
-	 * for a database that has no resource yet. The client fills in
-	 * request->owner, registration.port and registration.nnodes. WAITING
-	 * until all nodes have reported the rules.
-	 */
 	REQUEST_CLOSE,
-	/*
-	 * Makes the primary of term request->action accept no new writes for
-	 * the next request->deadline_ms: drain_run.h.
-	 */
 	REQUEST_DRAIN,
-	/* The other nodes collect their parts of a gaussha report
-	 * (part_transfer.h). request->action is the report's id, and
-	 * request->time_span the time that it covers. */
 	REQUEST_PARTS,
-	/*
-	 * A request about the second region; request->action is an enum
-	 * request_region.
-	 */
 	REQUEST_REGION,
-	/*
-	 * Starts request->remote_call on another node: remote_command.h.
-	 * request->action is the id of the call. One byte follows the answer:
-	 * enum remote_state.
-	 */
 	REQUEST_REMOTE,
-	/*
-	 * Sent by a start action, to ask whether a failover is waiting for that
-	 * action to end. DONE means that it is; see
-	 * start_retry_delays_failover().
-	 */
 	REQUEST_FAILOVER_WAITS,
-	/*
-	 * Asks for the node from which this node's standby would be rebuilt, or
-	 * with request->flag was last rebuilt. DONE: struct copy_source
-	 * follows. WAITING: there is no such node. REFUSED: that node is in the
-	 * other region.
-	 */
 	REQUEST_SOURCE,
-	/* The agent's rebuild has failed or is not permitted; REQUEST_TAG_ERROR
-	 * has the reason. With request->flag, an administrator's order to
-	 * rebuild is dropped. */
 	REQUEST_REBUILD_ERROR,
-	/* The agent has found that the ordered rebuild can succeed, so the
-	 * standby may now leave the synchronous ones. */
 	REQUEST_REBUILD_CHECKED,
-	/*
-	 * Like REQUEST_SWITCHOVER, but the primary stays. DONE: around.primary
-	 * names the node that would take over, or is "" and answer->why has the
-	 * reason. A keeper before 0.8.0 answers REFUSED.
-	 */
 	REQUEST_SWITCHOVER_TRIAL,
 };
 
@@ -242,11 +101,6 @@ enum request_fence_action {
 	/* The node stays on, with everything stopped. */
 	REQUEST_FENCE_ACTION_ISOLATE,
 };
-
-/*
- * The values of request->action for REQUEST_REGION. With request->flag, the
- * keeper only checks whether a takeover or a follow is allowed.
- */
 
 enum request_region {
 	/*
@@ -287,7 +141,6 @@ enum local_access {
 #define REQUEST_SYNC_TARGETS_MAX 4
 #define REQUEST_SENTENCE_MAX     256
 #define REQUEST_TEXT_MAX         128
-#define REQUEST_EXTENSION_MAX    1024
 
 /* How many synchronous standbys are required: one entry for each zone, or a
  * single one with zone 0 for all nodes. See decide_sync_set.h. */
@@ -298,17 +151,11 @@ struct request_sync_target {
 struct request_registration {
 	char node[REQUEST_NAME_MAX]; /* this node's name in Pacemaker */
 	char datadir[REQUEST_PATH_MAX - REGIONS_TEXT_MAX];
-	/*
-	 * The resource parameter "regions". Before 0.5.0, these bytes were the
-	 * end of the member datadir.
-	 */
+	/* The resource parameter "regions". */
 	char regions[REGIONS_TEXT_MAX];
 	char gausshome[REQUEST_PATH_MAX - REPLICATION_ACCESS_MAX - 4];
 	char replication_access[REPLICATION_ACCESS_MAX];
-	/*
-	 * How much WAL a failover may lose; 0: none. Before 0.5.0, these bytes
-	 * were the end of the member gausshome.
-	 */
+	/* How much WAL a failover may lose; 0: none. */
 	uint32_t max_lag_bytes;
 	uint32_t port; /* 0: the one in postgresql.conf */
 	/*
@@ -326,11 +173,7 @@ struct request_registration {
 	uint8_t read_only_at;
 	/* Number of nodes with this database (clone-max): all of them must have
 	 * reported before the very first promotion. */
-	union {
-		uint32_t ndatabases;
-		/* REQUEST_CLOSE: how many nodes must set the filter's rules. */
-		uint32_t nnodes;
-	};
+	uint32_t ndatabases;
 	/*
 	 * A primary that has died is promoted again on its own node if its
 	 * server is back within so many seconds; 0: another node takes over at
@@ -359,95 +202,6 @@ struct request_registration {
 	struct request_sync_target sync_targets[REQUEST_SYNC_TARGETS_MAX];
 };
 
-struct request {
-	uint32_t version; /* set by client_ask() */
-	uint32_t kind;
-	char database[REQUEST_NAME_MAX];          /* the resource's name */
-	struct request_registration registration; /* REGISTER */
-	/* REQUEST_GRANT_ASK: the request expires after this time. */
-	uint32_t deadline_ms;
-	/* One text, whose meaning depends on the kind of request. */
-	union {
-		/*
-		 * GRANT_ASK, SWITCHOVER, FORCE, OFF, REGION: the cause to be
-		 * entered in the history
-		 */
-		char cause[REQUEST_TEXT_MAX];
-		char owner[REQUEST_TEXT_MAX]; /* CLOSE: a user's name */
-		/* PARTS: "FROM TO", in seconds since 1970 */
-		char time_span[REQUEST_TEXT_MAX];
-		/* REMOTE: "NODE COMMAND", as numbers */
-		char remote_call[REQUEST_TEXT_MAX];
-		/*
-		 * VOTE_STATUS: "NODE MAC" if another host answers ARP requests
-		 * for a missing node's address; else "".
-		 */
-		char foreign_host[REQUEST_TEXT_MAX];
-	};
-	char node[REQUEST_NAME_MAX]; /* SWITCHOVER, FORCE, FENCE, OFF, TASK */
-	/*
-	 * The meaning depends on the kind of request. FENCE: enum
-	 * request_fence_action. TASK: enum request_task. REGISTER: if the
-	 * rebuild of this node's data is held back, the data's enum content,
-	 * else 0; CONTENT_RAN_ALONE may be added to either. SWITCHOVER and its
-	 * trial: a new number that is the same in each repetition; a client
-	 * before 0.8.0 sends 0, and never gets WAITING.
-	 */
-	uint32_t action;
-	/*
-	 * REQUEST_ADDRESS_*: the virtual IP. REQUEST_TASK: the node to rebuild
-	 * from.
-	 */
-	char address[REQUEST_NAME_MAX];
-	/* When `node` was fenced, in seconds since 1970; 0: never. */
-	int64_t fenced_at_s;
-	/*
-	 * If set, the meaning depends on the kind of request. PAUSE: begin the
-	 * pause instead of ending it. REGISTER: set the node attributes again,
-	 * because Pacemaker may have forgotten them before a start or a probe,
-	 * or because the agent deleted the promotion score while no keeper
-	 * answered. STAND_DOWN: the instance is not stopped after all. STATUS:
-	 * only make all nodes read their disk usage, settings and similar facts
-	 * again (gauss/survey.h). OFF: confirm that the node is off, instead of
-	 * only asking.
-	 */
-	bool flag;
-	bool is_reload; /* REGISTER: from reload-agent; agent_reload.h */
-	/*
-	 * REGISTER: the interval of the recurring monitor that sends the
-	 * request; 0 for any other action.
-	 */
-	uint16_t monitor_s;
-	struct qdevice_vote vote; /* VOTE_STATUS */
-	union {
-		struct qdevice_occasion occasion; /* OFF */
-		struct lease_evidence evidence;   /* VOTE_STATUS */
-	};
-	/*
-	 * Further values, each with an enum request_tag; since 0.7.0. Use
-	 * request_extend() and request_read_extension().
-	 */
-	unsigned char extension[REQUEST_EXTENSION_MAX];
-};
-
-/*
- * request.extension is a list of values, each with a tag and a length. A keeper
- * ignores the tags that it does not know; a keeper before 0.7.0 ignores all. An
- * older client sends no values, so a value of zero must mean "not given".
- */
-
-/*
- * Each tag has one meaning and one type in all GaussHA versions, so add new
- * tags only at the end.
- */
-enum request_tag {
-	REQUEST_TAG_END,
-	REQUEST_TAG_MONITOR, /* REGISTER: struct request_monitor */
-	REQUEST_TAG_ERROR,   /* REBUILD_ERROR: a sentence without its NUL */
-	/* REGISTER: the byte 1 if the agent keeps rows of unlogged tables */
-	REQUEST_TAG_SAVED_ROWS,
-};
-
 enum request_disk {
 	REQUEST_DISK_UNKNOWN,
 	REQUEST_DISK_WORKS,
@@ -465,7 +219,7 @@ enum request_silence {
 	REQUEST_SILENT_FOR_LONG,
 };
 
-/* What a monitor has found. Since 0.8.0. */
+/* What a monitor has found; all zeros for any other action. */
 struct request_monitor {
 	/* When the monitor began its test of the disks. */
 	struct moment probed_at;
@@ -479,17 +233,136 @@ struct request_monitor {
 	uint8_t is_stuck;
 };
 
-/* Appends a value.  Returns false if it does not fit. */
-bool request_extend(struct request *request, enum request_tag tag,
-    const void *value, size_t size);
+/*
+ * The arguments of the requests. A client may leave a text NULL, which the
+ * keeper receives as "". A `cause` is entered in the history.
+ */
 
-/* Copies at most size bytes of the value, and zeroes the rest.  Returns false
- * if the request lacks it.  The caller must validate the value. */
-bool request_read_extension(const struct request *request, enum request_tag tag,
-    void *ret_value, size_t size);
+struct request_register {
+	/*
+	 * Set the node attributes again, because Pacemaker may have forgotten
+	 * them before a start or a probe, or because the agent deleted the
+	 * promotion score while no keeper answered.
+	 */
+	bool is_anew;
+	bool is_reload;      /* from reload-agent; see agent_reload.h */
+	bool has_saved_rows; /* the agent keeps rows of unlogged tables */
+	/* The interval of the recurring monitor; 0 for any other action. */
+	uint16_t monitor_s;
+	/*
+	 * If the rebuild of this node's data is held back, the data's enum
+	 * content, else 0. CONTENT_RAN_ALONE may be added to either.
+	 */
+	uint32_t held;
+	struct request_monitor monitor;
+};
 
-/* Returns how many of the request's bytes must be sent. */
-size_t request_used_size(const struct request *request);
+struct request_grant {
+	uint32_t deadline_ms; /* the request expires after this time */
+	const char *cause;
+};
+
+struct request_switchover {
+	const char *node; /* "" selects the best standby */
+	const char *cause;
+	/* A new number that is the same in each repetition. With 0, the standby
+	 * need not show that it receives WAL. */
+	uint32_t id;
+};
+
+struct request_vote {
+	struct qdevice_vote vote;
+	struct lease_evidence evidence;
+	/* "NODE MAC" if another host answers ARP requests for a missing node's
+	 * address; else "". */
+	const char *foreign_host;
+};
+
+struct request_off {
+	const char *node, *cause;
+	/* Without this, the answer only describes the present occasion. */
+	bool confirms;
+	struct qdevice_occasion occasion; /* from that answer */
+};
+
+struct request_fence {
+	const char *node;
+	enum request_fence_action action;
+};
+
+struct request_address {
+	const char *ip;
+	/*
+	 * The node that may still have the address, and when it was fenced, in
+	 * seconds since 1970. That ends the wait for its lease, if the fencing
+	 * came after its last lease request.
+	 */
+	const char *fenced_node;
+	int64_t fenced_at_s;
+};
+
+struct request_task_order {
+	enum request_task kind;
+	const char *node;
+	const char *source; /* the node to rebuild from; "": the primary */
+};
+
+struct request_new_peer {
+	const char *from, *to; /* addresses */
+};
+
+struct request_close {
+	const char *owner; /* a user's name */
+	uint32_t port;
+	uint32_t nnodes; /* how many nodes must set the rules */
+};
+
+struct request_drain {
+	uint32_t term, for_ms;
+};
+
+struct request_parts {
+	uint32_t id;           /* of the report */
+	uint32_t from_s, to_s; /* in seconds since 1970 */
+};
+
+struct request_region_order {
+	enum request_region action;
+	bool only_asks; /* whether a takeover or a follow is allowed */
+	const char *cause;
+};
+
+struct request_rebuild_error {
+	bool ends_order; /* drop an administrator's order to rebuild */
+	char text[WHY_MAX];
+};
+
+struct request {
+	enum request_kind kind;
+	const char *database; /* the resource's name */
+	/* What the database's agent knows; all zeros from other clients. */
+	const struct request_registration *registration;
+	/* The table in requests.c says which member belongs to which kind. */
+	union {
+		struct request_register registers;
+		struct request_grant grant;
+		struct request_switchover switchover;
+		struct request_vote vote;
+		struct request_off off;
+		struct request_fence fence;
+		struct request_address address;
+		struct request_task_order task;
+		struct request_new_peer new_peer;
+		struct request_close close;
+		struct request_drain drain;
+		struct request_parts parts;
+		struct request_region_order region;
+		struct request_rebuild_error rebuild_error;
+		struct remote_call remote;
+		bool stays, is_paused, only_surveys, wants_last_source;
+		uint32_t settings_offset;
+	};
+};
 
 #define ANSWER_TEXT_MAX 98304
 
@@ -560,17 +433,16 @@ struct answer {
 	struct qdevice qdevice;            /* VOTE_STATUS */
 	/*
 	 * For REQUEST_OFF: the present situation, which a confirmation must
-	 * repeat; the time since request->node was last in contact in a view;
+	 * repeat; the time since the node was last in contact in a view;
 	 * and the time since that node may have begun to act alone.
 	 */
 	struct qdevice_occasion occasion;
 	int64_t heard_ms, alone_ms;
 	uint32_t ntext; /* length of the text that follows: STATUS, HISTORY */
 	/* REGISTER: the monitor must not report a failure although the primary
-	 * does not answer. A keeper before 0.8.0 sends 0. */
+	 * does not answer. */
 	uint16_t keeps_primary;
-	/* REGISTER: the ordered rebuild waits for REQUEST_REBUILD_CHECKED. A
-	 * keeper before 0.8.0 sends 0. */
+	/* REGISTER: the ordered rebuild waits for REQUEST_REBUILD_CHECKED. */
 	uint16_t awaits_check;
 };
 
@@ -594,7 +466,7 @@ struct seen_server {
 struct copy_source {
 	char name[REQUEST_NAME_MAX];
 	char host[REQUEST_NAME_MAX]; /* as in replconninfo; "": unknown */
-	/* The member `files` is valid. Keepers before 0.8.0 send false. */
+	/* The member `files` is valid. */
 	bool examines_files;
 	struct defect defect;
 	struct examined_files files;

@@ -27,7 +27,9 @@ void
 keeper_worker_main(int fd)
 {
 	static struct keeper_worker_question question;
-	static struct request request;
+	char foreign[REQUEST_TEXT_MAX];
+	struct request request = { .kind = REQUEST_VOTE_STATUS,
+		.vote.foreign_host = foreign };
 	static struct answer answer;
 	ssize_t n;
 
@@ -41,11 +43,9 @@ keeper_worker_main(int fd)
 			_exit(0);
 		untrusted_read_flag(&question.vote.may_act);
 		untrusted_read_flag(&question.vote.has_gateway);
-		request.vote = question.vote;
-		request.evidence = question.evidence;
-		put_foreign(&question.foreign, request.foreign_host,
-		    sizeof(request.foreign_host));
-		request.kind = REQUEST_VOTE_STATUS;
+		request.vote.vote = question.vote;
+		request.vote.evidence = question.evidence;
+		put_foreign(&question.foreign, foreign, sizeof(foreign));
 		/*
 		 * Take the time before the request, so that the lease
 		 * acknowledgements that the keeper reports seem a little older

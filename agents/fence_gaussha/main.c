@@ -40,7 +40,7 @@ is_gate(const struct options *options)
 	return strcmp(options->mode, "gate") == 0;
 }
 
-static uint32_t
+static enum request_fence_action
 action_of(const struct options *options)
 {
 	if (strcmp(options->fence_action, "isolate") == 0)
@@ -86,7 +86,7 @@ task_fence(const struct options *options, struct why *why)
 {
 	struct request request = { .kind = is_gate(options) ? REQUEST_FENCE_GATE
 							    : REQUEST_FENCE,
-		.action = action_of(options) };
+		.fence = { target_of(options), action_of(options) } };
 	struct moment deadline;
 	struct answer answer = { .kind = ANSWER_WAITING };
 
@@ -95,12 +95,11 @@ task_fence(const struct options *options, struct why *why)
 		return TASK_FAILED;
 	}
 	/* A truncated name could match another node. */
-	if (strlen(target_of(options)) >= sizeof(request.node)) {
+	if (strlen(target_of(options)) >= REQUEST_NAME_MAX) {
 		why_set(
 		    why, "the node name is too long: %s", target_of(options));
 		return TASK_FAILED;
 	}
-	strcpy(request.node, target_of(options));
 	(void)poll(NULL, 0, (int)options_seconds(options->delay) * 1000);
 	deadline = moment_after(
 	    moment_now(), options_seconds(options->timeout) * 1000);

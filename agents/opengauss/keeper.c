@@ -193,9 +193,9 @@ remember_late(const char *resource, bool late)
  * a node one after the other, and clients wait for all of them.
  */
 static enum client_outcome
-send_request(const struct agent_observer *observer,
-    const struct request *request, struct moment deadline,
-    struct answer *ret_answer, char *text, size_t size, struct why *why)
+send_request(const struct agent_observer *observer, struct request *request,
+    struct moment deadline, struct answer *ret_answer, char *text, size_t size,
+    struct why *why)
 {
 	const char *resource = observer->resource;
 	bool late = was_late(resource);
@@ -203,9 +203,10 @@ send_request(const struct agent_observer *observer,
 	    late && !observer->needs_keeper
 		? moment_earlier(deadline, moment_after(moment_now(), LATE_MS))
 		: deadline;
-	enum client_outcome outcome =
-	    client_ask(request, until, ret_answer, text, size, why);
+	enum client_outcome outcome;
 
+	request->database = resource;
+	outcome = client_ask(request, until, ret_answer, text, size, why);
 	if ((outcome == CLIENT_LATE) != late)
 		remember_late(resource, !late);
 	return outcome;
@@ -215,20 +216,24 @@ static enum client_outcome
 ask_keeper(const struct agent_observer *observer, struct request *request,
     struct moment deadline, struct answer *ret_answer, struct why *why)
 {
-	bool must_refresh = request->kind == REQUEST_REGISTER && request->flag;
+	bool must_refresh =
+	    request->kind == REQUEST_REGISTER && request->registers.is_anew;
+	struct request_registration of = { .port = 0 };
 	enum client_outcome outcome;
 	struct why complaint;
 
-	if (!copy_text(request->database, sizeof(request->database),
-		observer->resource) ||
-	    !fill_registration(observer, must_refresh, deadline,
-		&request->registration, &complaint)) {
+	if (request->registration != NULL)
+		of = *request->registration;
+	if (!fill_registration(
+		observer, must_refresh, deadline, &of, &complaint)) {
 		why_set(why, "a name or a path is too long for the keeper "
 			     "(gausshad)");
 		return CLIENT_FAILED;
 	}
+	request->registration = &of;
 	outcome =
 	    send_request(observer, request, deadline, ret_answer, NULL, 0, why);
+	request->registration = NULL;
 	if (outcome == CLIENT_ANSWERED && ret_answer->kind == ANSWER_DONE &&
 	    ret_answer->why.text[0] == '\0')
 		ret_answer->why = complaint;
@@ -327,8 +332,6 @@ keeper_sees(const struct agent_observer *observer, struct moment deadline,
 	} text;
 
 	if (facts->presence != PROCESS_RUNNING ||
-	    !copy_text(request.database, sizeof(request.database),
-		observer->resource) ||
 	    !is_done(send_request(observer, &request,
 			 share_of_time(deadline, KEEPER_MS), &answer,
 			 (char *)&text, sizeof(text), &why),
@@ -350,7 +353,7 @@ send_plain_request(const struct agent_observer *observer,
 	struct answer answer;
 	struct why why;
 
-	TEXT_COPY(request.database, observer->resource);
+	request.database = observer->resource;
 	return client_ask(&request, moment_after(moment_now(), timeout_ms),
 		   &answer, NULL, 0, &why) == CLIENT_ANSWERED &&
 	       answer.kind == ANSWER_DONE;
@@ -367,7 +370,21 @@ keeper_register(const struct agent_observer *observer,
     enum keeper_occasion occasion, struct moment deadline,
     struct agent_facts *facts)
 {
-	struct request request = { .kind = REQUEST_REGISTER };
+	struct request_registration of = { .revive_s = revive_s(
+					       observer->params, facts),
+		.wants_build = decide_repair_is_wanted(facts) };
+	struct request request = { .kind = REQUEST_REGISTER,
+		.registration = &of,
+		.registers = {
+		    .is_anew = occasion == KEEPER_FORGOTTEN ||
+			       facts->memory.score_withdrawn,
+		    .is_reload = occasion == KEEPER_RELOAD,
+		    .has_saved_rows = facts->has_saved_rows,
+		    .monitor_s = keeper_monitor_interval_s(),
+		    .held = facts->memory.held |
+			    (facts->origin.ran_alone ? CONTENT_RAN_ALONE : 0),
+		    .monitor = facts->monitor,
+		} };
 	struct answer answer;
 	int64_t most_ms =
 	    observer->needs_keeper ? KEEPER_SILENCE_MS : KEEPER_MS;
@@ -379,25 +396,9 @@ keeper_register(const struct agent_observer *observer,
 	 */
 	if (observer->params->release)
 		return;
-	request.registration.ndatabases = count_databases(&observer->instance);
-	request.registration.revive_s = revive_s(observer->params, facts);
-	request.registration.wants_build = decide_repair_is_wanted(facts);
+	of.ndatabases = count_databases(&observer->instance);
 	if (facts->is_sick)
-		snprintf(request.registration.sick,
-		    sizeof(request.registration.sick), "%.255s",
-		    facts->fault.text);
-	request.flag =
-	    occasion == KEEPER_FORGOTTEN || facts->memory.score_withdrawn;
-	request.action = facts->memory.held |
-			 (facts->origin.ran_alone ? CONTENT_RAN_ALONE : 0);
-	request.is_reload = occasion == KEEPER_RELOAD;
-	request.monitor_s = keeper_monitor_interval_s();
-	if (facts->monitor.interval_s != 0)
-		(void)request_extend(&request, REQUEST_TAG_MONITOR,
-		    &facts->monitor, sizeof(facts->monitor));
-	if (facts->has_saved_rows)
-		(void)request_extend(
-		    &request, REQUEST_TAG_SAVED_ROWS, &(uint8_t){ 1 }, 1);
+		snprintf(of.sick, sizeof(of.sick), "%.255s", facts->fault.text);
 	outcome = ask_keeper(observer, &request,
 	    share_of_time(deadline, most_ms), &answer, &facts->keeper_problem);
 	facts->is_registered =
@@ -423,15 +424,15 @@ keeper_register(const struct agent_observer *observer,
 void
 keeper_reload(const struct agent_observer *observer, struct moment deadline)
 {
-	struct request request = { .kind = REQUEST_RELOAD };
-	struct request_registration *of = &request.registration;
-	char node[NODE_NAME_MAX] = "", *database = request.database;
+	struct request_registration of = { .port = 0 };
+	struct request request = { .kind = REQUEST_RELOAD,
+		.registration = &of };
+	char node[NODE_NAME_MAX] = "";
 	struct answer answer;
 	struct why why = { "" };
 
 	(void)pacemaker_node_name(node, deadline, NULL);
-	if (copy_text(of->node, sizeof(of->node), node) &&
-	    copy_text(database, sizeof(request.database), observer->resource))
+	if (copy_text(of.node, sizeof(of.node), node))
 		(void)send_request(observer, &request,
 		    share_of_time(deadline, KEEPER_MS), &answer, NULL, 0, &why);
 }
@@ -456,7 +457,7 @@ keeper_stand_down(const struct agent_observer *observer, struct moment deadline)
 void
 keeper_stay(const struct agent_observer *observer, struct moment deadline)
 {
-	struct request request = { .kind = REQUEST_STAND_DOWN, .flag = true };
+	struct request request = { .kind = REQUEST_STAND_DOWN, .stays = true };
 	struct answer answer;
 	struct why why = { "" };
 
@@ -486,7 +487,8 @@ enum answer_kind
 keeper_describe_source(const struct agent_observer *observer, bool is_last,
     struct copy_source *ret_source)
 {
-	struct request request = { .kind = REQUEST_SOURCE, .flag = is_last };
+	struct request request = { .kind = REQUEST_SOURCE,
+		.wants_last_source = is_last };
 	struct answer answer;
 	struct why why;
 	struct {
@@ -495,7 +497,7 @@ keeper_describe_source(const struct agent_observer *observer, bool is_last,
 	} text;
 
 	memset(ret_source, 0, sizeof(*ret_source));
-	TEXT_COPY(request.database, observer->resource);
+	request.database = observer->resource;
 	if (client_ask(&request, moment_after(moment_now(), KEEPER_MS), &answer,
 		(char *)&text, sizeof(text), &why) != CLIENT_ANSWERED)
 		return ANSWER_WAITING;
@@ -512,13 +514,12 @@ keeper_report_rebuild_error(const struct agent_observer *observer,
     const struct why *error, bool ends_order)
 {
 	struct request request = { .kind = REQUEST_REBUILD_ERROR,
-		.flag = ends_order };
+		.rebuild_error.ends_order = ends_order };
 	struct answer answer;
 	struct why why;
 
-	TEXT_COPY(request.database, observer->resource);
-	(void)request_extend(
-	    &request, REQUEST_TAG_ERROR, error->text, strlen(error->text));
+	request.database = observer->resource;
+	TEXT_COPY(request.rebuild_error.text, error->text);
 	(void)client_ask(&request, moment_after(moment_now(), KEEPER_MS),
 	    &answer, NULL, 0, &why);
 }
@@ -552,9 +553,9 @@ keeper_grant(const struct agent_observer *observer, enum request_kind kind,
     struct moment until, struct answer *ret_answer, struct why *why)
 {
 	struct moment now = moment_now();
-	struct request request = { .kind = (uint32_t)kind,
-		.deadline_ms = (uint32_t)moment_left_ms(until, now),
-		.cause = "Pacemaker promotes it" };
+	struct request request = { .kind = kind,
+		.grant = { (uint32_t)moment_left_ms(until, now),
+		    "Pacemaker promotes it" } };
 
 	return ask_keeper(observer, &request,
 	    moment_earlier(until, moment_after(now, KEEPER_MS)), ret_answer,
@@ -568,10 +569,10 @@ ask_region(const struct agent_observer *observer, struct moment deadline,
     struct answer *ret_answer)
 {
 	struct request request = { .kind = REQUEST_REGION,
-		.action = REQUEST_REGION_ROLE };
+		.region.action = REQUEST_REGION_ROLE };
 	struct why why;
 
-	TEXT_COPY(request.database, observer->resource);
+	request.database = observer->resource;
 	return client_ask(&request,
 		   moment_earlier(
 		       deadline, moment_after(moment_now(), REGION_MS)),

@@ -61,7 +61,9 @@ static bool
 request_piece(const char *resource, uint32_t offset, struct moment until,
     struct primary_settings *ret_settings, bool *ret_has_keeper)
 {
-	struct request request = { .kind = REQUEST_SETTINGS, .action = offset };
+	struct request request = { .kind = REQUEST_SETTINGS,
+		.database = resource,
+		.settings_offset = offset };
 	static struct {
 		struct primary_settings settings;
 		char end;
@@ -69,7 +71,6 @@ request_piece(const char *resource, uint32_t offset, struct moment until,
 	struct answer answer;
 	struct why why;
 
-	TEXT_COPY(request.database, resource);
 	for (;;) {
 		*ret_has_keeper =
 		    client_ask(&request, moment_after(moment_now(), ASK_MS),

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "lib/log.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/fence_events.h"
 #include "protocol/client.h"
@@ -55,16 +56,12 @@ has_registration(void)
 	return found;
 }
 
-static void
-fill_request(struct request *request, uint32_t kind, const char *address,
-    const char *database)
+static struct request
+make_request(enum request_kind kind, const char *address, const char *database)
 {
-	memset(request, 0, sizeof(*request));
-	request->kind = kind;
-	snprintf(request->address, sizeof(request->address), "%.63s", address);
-	if (!is_auto(database))
-		snprintf(request->database, sizeof(request->database), "%.63s",
-		    database);
+	return (struct request){ .kind = kind,
+		.database = is_auto(database) ? "" : database,
+		.address.ip = address };
 }
 
 /*
@@ -77,19 +74,20 @@ read_fencing_history(const struct answer *answer, struct request *request,
     struct moment *read_at, struct moment deadline)
 {
 	static struct fence_events events;
+	static char node[REQUEST_NAME_MAX];
 	struct moment now = moment_now();
 
 	if (answer->around.primary[0] == '\0' ||
 	    moment_between_ms(*read_at, now) < HISTORY_POLL_MS)
 		return;
 	*read_at = now;
-	snprintf(request->node, sizeof(request->node), "%.63s",
-	    answer->around.primary);
-	if (!fence_events_read(request->node,
+	TEXT_COPY(node, answer->around.primary);
+	request->address.fenced_node = node;
+	if (!fence_events_read(node,
 		moment_earlier(deadline, moment_after(now, HISTORY_MS)),
 		&events))
 		events.n = 0;
-	request->fenced_at_s = fence_events_newest_s(&events, request->node);
+	request->address.fenced_at_s = fence_events_newest_s(&events, node);
 }
 
 static bool
@@ -119,7 +117,7 @@ address_permit_acquire(const char *address, const char *database,
 		*ret_is_vacated = false;
 	if (is_none(database))
 		return true;
-	fill_request(&request, REQUEST_ADDRESS_ACQUIRE, address, database);
+	request = make_request(REQUEST_ADDRESS_ACQUIRE, address, database);
 	while (!ask_keeper(&request, deadline, &answer, &outcome, why)) {
 		if (outcome == CLIENT_NO_KEEPER && is_auto(database) &&
 		    !has_registration())
@@ -158,7 +156,7 @@ address_permit_contest(const char *address, const char *database,
 	ret_node[0] = '\0';
 	if (is_none(database))
 		return;
-	fill_request(&request, REQUEST_ADDRESS_CONFLICT, address, database);
+	request = make_request(REQUEST_ADDRESS_CONFLICT, address, database);
 	(void)ask_keeper(&request, deadline, &answer, &outcome, &why);
 	if (outcome == CLIENT_ANSWERED && answer.kind == ANSWER_WAITING)
 		snprintf(ret_node, NODE_NAME_MAX, "%s", answer.around.primary);
@@ -182,7 +180,7 @@ address_permit_left(
 
 	if (is_none(database))
 		return;
-	fill_request(&request, REQUEST_ADDRESS_LEFT, address, database);
+	request = make_request(REQUEST_ADDRESS_LEFT, address, database);
 	(void)client_ask(&request,
 	    moment_earlier(deadline, moment_after(moment_now(), LEFT_MS)),
 	    &answer, NULL, 0, &why);

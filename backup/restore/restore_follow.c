@@ -15,6 +15,7 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "gauss/files/kept_copy.h"
+#include "protocol/keeper_calls.h"
 
 #define ATTRIBUTE_MS 5000
 
@@ -226,7 +227,6 @@ struct rebuild_order {
 static struct driver_step
 try_order(void *context, struct why *why)
 {
-	static struct request request;
 	const struct rebuild_order *order = context;
 	const struct restore *restore = order->restore;
 	struct driver_step step = { .verdict = DRIVER_WAIT,
@@ -239,12 +239,11 @@ try_order(void *context, struct why *why)
 	node = status_lookup_node(selection.database, order->node);
 	if (node != NULL && (node->building || node->receiving))
 		step.verdict = DRIVER_DONE;
-	else if (selection_request(
-		     &selection, REQUEST_TASK, order->node, &request, why)) {
-		request.action = REQUEST_TASK_REBUILD;
-		if (inquiry_send(&request, why))
-			step.verdict = DRIVER_DONE;
-	}
+	else if (keeper_order_task(selection.name,
+		     (struct request_task_order){
+			 REQUEST_TASK_REBUILD, order->node, "" },
+		     why))
+		step.verdict = DRIVER_DONE;
 	selection_close(&selection);
 	return step;
 }

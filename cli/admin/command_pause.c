@@ -55,15 +55,12 @@ can_stay(const struct selection *selection, struct why *why)
 static bool
 request_pause(const struct selection *selection, bool paused, struct why *why)
 {
-	static struct request request;
 	bool ok;
 
-	if (!selection_request(selection, REQUEST_PAUSE, "", &request, why))
-		return false;
-	request.flag = paused;
 	interrupt_advise("gaussha status shows whether promotions are paused");
 	progress_begin("waiting for all keepers to store the change");
-	ok = follow_pause(&request, paused ? PAUSE_S : RESUME_S, why);
+	ok = follow_pause(
+	    selection->name, paused, paused ? PAUSE_S : RESUME_S, why);
 	progress_end();
 	return ok;
 }

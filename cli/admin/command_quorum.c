@@ -31,7 +31,7 @@
 #include "lib/run.h"
 #include "lib/why.h"
 #include "links/config.h"
-#include "protocol/client.h"
+#include "protocol/keeper_calls.h"
 
 /*
  * pcs expects a service corosync-qdevice, so it gets a placeholder.
@@ -156,7 +156,6 @@ quorum_unit_remove(struct why *why)
  * vote.
  */
 
-#define ANSWER_MS 5000
 /*
  * How long to wait after the confirmation until the keepers have a majority
  * again: gaussha-quorumd polls the keeper a few times a second, and then the
@@ -169,19 +168,15 @@ static bool
 request_off(const char *node, const struct qdevice_occasion *occasion,
     struct answer *ret_answer, struct why *why)
 {
-	static struct request request;
+	char cause[REQUEST_TEXT_MAX] = "";
+	struct request_off off = { .node = node, .cause = cause };
 
-	if (!inquiry_make(REQUEST_OFF, "", &request, why) ||
-	    !inquiry_name_node(node, &request, why))
-		return false;
 	if (occasion != NULL) {
-		request.flag = true;
-		request.occasion = *occasion;
-		inquiry_describe_caller(
-		    "quorum confirm", request.cause, sizeof(request.cause));
+		off.confirms = true;
+		off.occasion = *occasion;
+		inquiry_describe_caller("quorum confirm", cause, sizeof(cause));
 	}
-	if (client_ask(&request, moment_after(moment_now(), ANSWER_MS),
-		ret_answer, NULL, 0, why) != CLIENT_ANSWERED)
+	if (!keeper_confirm_off(off, ret_answer, why))
 		return false;
 	if (ret_answer->kind == ANSWER_DONE)
 		return true;

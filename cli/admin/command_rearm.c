@@ -22,7 +22,6 @@
 int
 command_rearm(const struct arguments *arguments)
 {
-	static struct request request;
 	struct selection selection;
 	struct why why;
 	bool ok;
@@ -35,8 +34,7 @@ command_rearm(const struct arguments *arguments)
 	interrupt_advise(
 	    "gaussha status shows whether the next failover is allowed");
 	progress_begin("waiting for the keepers to allow the next failover");
-	ok = selection_request(&selection, REQUEST_REARM, "", &request, &why) &&
-	     follow_rearm(&request, STORED_S, &why);
+	ok = follow_rearm(selection.name, STORED_S, &why);
 	progress_end();
 	if (ok)
 		language_print(stdout,

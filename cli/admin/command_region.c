@@ -26,6 +26,7 @@
 #include "lib/phrase.h"
 #include "lib/run.h"
 #include "ocf/pacemaker.h"
+#include "protocol/keeper_calls.h"
 
 #define ATTRIBUTE_MS 5000
 /* Time allowed for a request to reach the keepers. */
@@ -215,25 +216,31 @@ region_of(const struct selection *selection)
 	return &selection->database->region;
 }
 
+struct repeated_order {
+	const char *database;
+	struct request_region_order order;
+};
+
 static enum driver_verdict
-try_request(void *request, struct why *why)
+try_request(void *context, struct why *why)
 {
-	return inquiry_send(request, why) ? DRIVER_DONE : DRIVER_WAIT;
+	const struct repeated_order *request = context;
+
+	return keeper_order_region(request->database, request->order, why)
+		   ? DRIVER_DONE
+		   : DRIVER_WAIT;
 }
 
 static bool
 send_region_request(const struct region_job *job, enum request_region action,
     bool only_asks, struct why *why)
 {
-	static struct request request;
+	char cause[REQUEST_TEXT_MAX];
+	struct repeated_order request = { job->name,
+		{ action, only_asks, cause } };
 	bool ok;
 
-	if (!inquiry_make(REQUEST_REGION, job->name, &request, why))
-		return false;
-	request.action = action;
-	request.flag = only_asks;
-	inquiry_describe_caller(
-	    "region takeover", request.cause, sizeof(request.cause));
+	inquiry_describe_caller("region takeover", cause, sizeof(cause));
 	progress_begin("waiting for the keepers to accept the request");
 	ok = driver_repeat(try_request, &request, POLL_MS, REPEAT_MS, why) ==
 	     DRIVER_DONE;

@@ -21,6 +21,7 @@
 #include "cli/terminal/progress.h"
 #include "lib/phrase.h"
 #include "lib/why.h"
+#include "protocol/keeper_calls.h"
 
 /*
  * The error names the node with the oldest keeper, because newer keepers do not
@@ -83,15 +84,10 @@ struct drain_wait {
 static void
 stop_writes(const struct drain_wait *wait, uint32_t for_ms)
 {
-	static struct request request;
 	struct why why;
 
-	if (!selection_request(
-		wait->selection, REQUEST_DRAIN, "", &request, &why))
-		return;
-	request.action = (uint32_t)wait->term;
-	request.deadline_ms = for_ms;
-	(void)inquiry_send(&request, &why);
+	(void)keeper_drain(wait->selection->name,
+	    (struct request_drain){ (uint32_t)wait->term, for_ms }, &why);
 }
 
 /* Updates the number of running transactions.  Returns false if the primary has

@@ -14,6 +14,7 @@
 #include "lib/moment.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/keeper_calls.h"
 
 #define REPORT_PERCENT 10
 /* Pacemaker retries a failed start within this time. */
@@ -312,24 +313,17 @@ bool
 follow_task(const char *database, const char *node, enum request_task task,
     const char *source, unsigned timeout_s, struct why *why)
 {
-	static struct request request;
 	struct task_progress progress;
 	struct selection selection;
-	bool ok;
 
 	if (!selection_open(database, &selection, why))
 		return false;
 	progress = task_progress_begin(
 	    selection.database, node, task == REQUEST_TASK_REBUILD);
-	ok = selection_request(&selection, REQUEST_TASK, node, &request, why);
 	selection_close(&selection);
-	if (!ok)
-		return false;
-	if (TEXT_COPY(request.address, source) >= (int)sizeof(request.address))
-		return why_fail(why, "the node's name is too long: %s", source);
-	request.action = task;
 	/* The keeper answers in standby_task_request(). */
-	if (!inquiry_send(&request, why))
+	if (!keeper_order_task(selection.name,
+		(struct request_task_order){ task, node, source }, why))
 		return false;
 	/*
 	 * Print the keeper's reply, unless gaussha restart has printed its

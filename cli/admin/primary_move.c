@@ -20,6 +20,7 @@
 #include "gauss/defect.h"
 #include "lib/moment.h"
 #include "lib/why.h"
+#include "protocol/keeper_calls.h"
 
 /* Formats the keeper's reply again, which makes its translation known. */
 static void
@@ -46,7 +47,9 @@ print_reply(const char *reply)
 #define TEST_POLL_MS 10
 
 struct repeated_request {
-	struct request request;
+	enum request_kind kind;
+	const char *database;
+	struct request_switchover switchover;
 	struct answer answer;
 };
 
@@ -55,7 +58,8 @@ poll_answer(void *context, struct why *why)
 {
 	struct repeated_request *asked = context;
 
-	if (!inquiry_ask(&asked->request, &asked->answer, why))
+	if (!keeper_switchover(asked->kind, asked->database, asked->switchover,
+		&asked->answer, why))
 		return DRIVER_REFUSE;
 	*why = asked->answer.why;
 	return asked->answer.kind == ANSWER_WAITING ? DRIVER_WAIT : DRIVER_DONE;
@@ -69,13 +73,14 @@ ask_keeper(const struct selection *selection, enum request_kind kind,
     const char *node, const char *what, struct why *why)
 {
 	static struct repeated_request asked;
-	struct request *request = &asked.request;
+	static char cause[REQUEST_TEXT_MAX];
 	enum driver_verdict verdict;
 
-	if (!selection_request(selection, kind, node, request, why))
-		return NULL;
-	inquiry_describe_caller(what, request->cause, sizeof(request->cause));
-	request->action =
+	asked = (struct repeated_request){ .kind = kind,
+		.database = selection->name,
+		.switchover = { .node = node, .cause = cause } };
+	inquiry_describe_caller(what, cause, sizeof(cause));
+	asked.switchover.id =
 	    (uint32_t)moment_now().ms << 16 | (getpid() & 0xffff) | 1;
 	progress_begin("waiting for the standby to show that it receives WAL");
 	verdict =

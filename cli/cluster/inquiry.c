@@ -13,56 +13,10 @@
 #include "lib/account.h"
 #include "lib/why.h"
 #include "protocol/client.h"
+#include "protocol/keeper_calls.h"
 #include "protocol/keeper_socket.h"
 
-#define ANSWER_MS 5000
-
 static char text[ANSWER_TEXT_MAX + 1];
-
-bool
-inquiry_make(enum request_kind kind, const char *database,
-    struct request *ret_request, struct why *why)
-{
-	memset(ret_request, 0, sizeof(*ret_request));
-	ret_request->kind = kind;
-	if (strlen(database) >= sizeof(ret_request->database))
-		return why_fail(
-		    why, "the database's name is too long: %s", database);
-	strcpy(ret_request->database, database);
-	return true;
-}
-
-bool
-inquiry_name_node(const char *node, struct request *request, struct why *why)
-{
-	if (strlen(node) >= sizeof(request->node))
-		return why_fail(why, "the node's name is too long: %s", node);
-	strcpy(request->node, node);
-	return true;
-}
-
-bool
-inquiry_ask(
-    const struct request *request, struct answer *ret_answer, struct why *why)
-{
-	return client_ask(request, moment_after(moment_now(), ANSWER_MS),
-		   ret_answer, text, sizeof(text), why) == CLIENT_ANSWERED;
-}
-
-bool
-inquiry_send(const struct request *request, struct why *why)
-{
-	struct answer answer;
-
-	if (!inquiry_ask(request, &answer, why))
-		return false;
-	*why = answer.why;
-	if (answer.kind == ANSWER_DONE)
-		return true;
-	if (answer.why.text[0] == '\0')
-		why_set(why, "the keeper refused without a reason");
-	return false;
-}
 
 /* Reduces the keeper's reply to one database, if one is named.  n is the length
  * of the reply, as read through keeper_socket.h. */
@@ -106,7 +60,6 @@ bool
 inquiry_text(enum request_kind kind, const char *database,
     const char **ret_text, struct why *why)
 {
-	static struct request request;
 	ssize_t n = -ENOENT;
 
 	*ret_text = text;
@@ -116,8 +69,7 @@ inquiry_text(enum request_kind kind, const char *database,
 		n = keeper_socket_read_history(text, sizeof(text));
 	if (n >= 0)
 		return select_database(n, database, why);
-	if (inquiry_make(kind, database, &request, why) &&
-	    inquiry_send(&request, why))
+	if (keeper_read_json(kind, database, text, why))
 		return true;
 	if (n == -EACCES && strcmp(why->text, CLIENT_DENIED) == 0)
 		explain_denial(why);

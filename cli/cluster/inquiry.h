@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * inquiry.h - sends requests to the local keeper.
+ * inquiry.h - reads the local keeper's status and history.
  *
  * A request returns false and sets *why if no keeper runs, or if it refuses
  * or does not answer in time.
@@ -17,16 +17,6 @@
 struct why;
 
 /*
- * Sends the request, and returns true if the keeper has accepted it. *why is
- * then the keeper's remark, or "".
- */
-bool inquiry_send(const struct request *request, struct why *why);
-
-/* Like inquiry_send(), but returns true for any answer, also a refusal. */
-bool inquiry_ask(
-    const struct request *request, struct answer *ret_answer, struct why *why);
-
-/*
  * Fetches the keeper's status or history. kind is REQUEST_STATUS or
  * REQUEST_HISTORY, and database is "" for all databases. *ret_text is the
  * keeper's JSON, valid until the next request.
@@ -40,14 +30,6 @@ bool inquiry_status(
     const char *database, struct keeper_status *ret_status, struct why *why);
 bool inquiry_history(
     const char *database, struct keeper_history *ret_history, struct why *why);
-
-/* Prepares a request about a database.  Fails if the name is too long. */
-bool inquiry_make(enum request_kind kind, const char *database,
-    struct request *ret_request, struct why *why);
-
-/* Adds the name of a node to the request. */
-bool inquiry_name_node(
-    const char *node, struct request *request, struct why *why);
 
 /* Names the command and its user, for the history. Writes, for example,
  * "gaussha switchover, by root from 10.0.0.5". */

@@ -45,11 +45,3 @@ selection_close(struct selection *selection)
 {
 	keeper_status_free(&selection->status);
 }
-
-bool
-selection_request(const struct selection *selection, enum request_kind kind,
-    const char *node, struct request *ret_request, struct why *why)
-{
-	return inquiry_make(kind, selection->name, ret_request, why) &&
-	       inquiry_name_node(node, ret_request, why);
-}

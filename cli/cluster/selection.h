@@ -39,10 +39,4 @@ enum selection_error selection_error(const char *name);
 
 void selection_close(struct selection *selection);
 
-/* Prepares a request about the database and a node ("" for none).  Returns
- * false and sets *why if the node's name is too long. */
-bool selection_request(const struct selection *selection,
-    enum request_kind kind, const char *node, struct request *ret_request,
-    struct why *why);
-
 #endif

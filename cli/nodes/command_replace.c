@@ -28,6 +28,7 @@
 #include "gauss/files/small_file.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/keeper_calls.h"
 
 static bool
 is_member(const struct status_node *node)
@@ -374,14 +375,10 @@ poll_peers(void *state, struct why *why)
 static bool
 change_peers(struct removal *it, struct why *why)
 {
-	static struct request request;
 	struct why cause;
 
-	if (!selection_request(
-		&it->selection, REQUEST_NEW_PEER, it->plan.from, &request, why))
-		return false;
-	TEXT_COPY(request.address, it->plan.to);
-	if (!inquiry_send(&request, why))
+	if (!keeper_replace_peer(it->selection.name,
+		(struct request_new_peer){ it->plan.from, it->plan.to }, why))
 		return false;
 	return driver_await(
 		   "waiting for the nodes to configure the new address",

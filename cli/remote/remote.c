@@ -14,9 +14,8 @@
 #include "cpg/group.h"
 #include "lib/text.h"
 #include "lib/wire.h"
-#include "protocol/client.h"
+#include "protocol/keeper_calls.h"
 
-#define ANSWER_MS 5000
 /* Extra time for fetching the output, added to the command's own timeout. */
 #define FETCH_MS 15000
 
@@ -113,26 +112,15 @@ remote_find(struct remote_nodes *nodes, const char *name)
 static enum remote_state
 send_call(struct remote_node *node)
 {
-	static struct request request = { .kind = REQUEST_REMOTE };
-	struct answer answer;
-	char state[2] = "";
+	static struct remote_call call;
 
-	if (getrandom(&request.action, sizeof(request.action), 0) < 0)
-		request.action += (uint32_t)getpid();
-	snprintf(request.remote_call, sizeof(request.remote_call), "%u %u",
-	    node->id, node->command);
-	if (!part_transfer_open(
-		&node->transfer, request.action, node->id, &node->why) ||
-	    client_ask(&request, moment_after(moment_now(), ANSWER_MS), &answer,
-		state, sizeof(state), &node->why) != CLIENT_ANSWERED)
+	if (getrandom(&call.id, sizeof(call.id), 0) < 0)
+		call.id += (uint32_t)getpid();
+	call.node = node->id;
+	call.command = node->command;
+	if (!part_transfer_open(&node->transfer, call.id, node->id, &node->why))
 		return REMOTE_NOT_SENT;
-	if (answer.kind != ANSWER_DONE) {
-		why_set(&node->why,
-		    "the keeper of this node is of an older release: restart gausshad");
-		return REMOTE_NOT_SENT;
-	}
-	node->why = answer.why;
-	return (enum remote_state)state[0];
+	return keeper_call_remote(call, &node->why);
 }
 
 static bool

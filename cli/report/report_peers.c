@@ -15,6 +15,7 @@
 #include "cli/tool.h"
 #include "lib/run.h"
 #include "lib/why.h"
+#include "protocol/keeper_calls.h"
 
 #define LISTING_MAX (256 * 1024)
 
@@ -109,21 +110,21 @@ clamp(time_t seconds)
 void
 report_peers_start(struct remote_nodes *peers, struct time_span span)
 {
-	static struct request request = { .kind = REQUEST_PARTS };
+	const struct request_parts parts = { .id = (uint32_t)getpid() ^
+						   (uint32_t)time(NULL) << 16,
+		.from_s = clamp(span.from),
+		.to_s = clamp(span.to) };
 	struct why why;
 	bool ok = true;
 
-	request.action = (uint32_t)getpid() ^ (uint32_t)time(NULL) << 16;
-	snprintf(request.time_span, sizeof(request.time_span), "%u %u",
-	    clamp(span.from), clamp(span.to));
 	for (unsigned i = 0; ok && i < peers->n; i++) {
 		peers->others[i].transfer.is_cancelled =
 		    report_part_is_interrupted;
-		ok = part_transfer_open(&peers->others[i].transfer,
-		    request.action, peers->others[i].id, &why);
+		ok = part_transfer_open(&peers->others[i].transfer, parts.id,
+		    peers->others[i].id, &why);
 	}
 	started_at = moment_now();
-	if (peers->n == 0 || (ok && inquiry_send(&request, &why)))
+	if (peers->n == 0 || (ok && keeper_collect_parts(parts, &why)))
 		return;
 	for (unsigned i = 0; i < peers->n; i++)
 		why_set(&peers->others[i].why, "not asked: %.400s", why.text);

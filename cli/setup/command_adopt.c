@@ -32,6 +32,7 @@
 #include "gauss/instance.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/phrase.h"
+#include "protocol/keeper_calls.h"
 
 /*
  * The first GaussHA version whose resource agent has the parameter "release",
@@ -164,9 +165,11 @@ can_release(const struct cib_database *database, struct why *why)
 /* Repeats the request until the keeper accepts it.  The other nodes' keepers
  * report only a moment later that they no longer manage their instances. */
 static struct driver_step
-poll_release(void *request, struct why *why)
+poll_release(void *context, struct why *why)
 {
-	return (struct driver_step){ .verdict = inquiry_send(request, why)
+	const char *const *name = context;
+
+	return (struct driver_step){ .verdict = keeper_release(*name, why)
 						    ? DRIVER_DONE
 						    : DRIVER_WAIT,
 		.timeout_ms = RELEASE_MS };
@@ -175,12 +178,9 @@ poll_release(void *request, struct why *why)
 static bool
 release_record(const char *name, struct why *why)
 {
-	static struct request request;
-
 	return is_unknown(name) ||
-	       (inquiry_make(REQUEST_RELEASE, name, &request, why) &&
-		   driver_await("waiting for all nodes to release the database",
-		       poll_release, &request, why));
+	       driver_await("waiting for all nodes to release the database",
+		   poll_release, &name, why);
 }
 
 static bool

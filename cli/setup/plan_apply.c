@@ -19,6 +19,7 @@
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/keeper_calls.h"
 
 #define PROMPT    "Password: "
 #define MARK      "Error: "
@@ -183,9 +184,14 @@ explain_failure(
 }
 
 static struct driver_step
-poll_rules(void *request, struct why *why)
+poll_rules(void *context, struct why *why)
 {
-	return (struct driver_step){ .verdict = inquiry_send(request, why)
+	const struct plan *plan = *(const struct plan **)context;
+	const struct request_close rules = { plan->rules.owner,
+		plan->rules.port, plan->rules.nnodes };
+
+	return (struct driver_step){ .verdict = keeper_close_ports(
+						    plan->database, rules, why)
 						    ? DRIVER_DONE
 						    : DRIVER_WAIT,
 		.timeout_ms = RULES_MS };
@@ -198,15 +204,8 @@ poll_rules(void *request, struct why *why)
 static bool
 await_rules(const struct plan *plan, struct why *why)
 {
-	static struct request request;
-
-	if (!inquiry_make(REQUEST_CLOSE, plan->database, &request, why))
-		return false;
-	request.registration.port = plan->rules.port;
-	request.registration.nnodes = plan->rules.nnodes;
-	TEXT_COPY(request.owner, plan->rules.owner);
 	return driver_await("waiting for the packet filters of all nodes",
-	    poll_rules, &request, why);
+	    poll_rules, &plan, why);
 }
 
 /*

@@ -259,17 +259,17 @@ daemon_on_vote(struct keeper *keeper, const struct request *request,
 	struct partition_group half;
 	struct view_summary view;
 
-	if (qdevice_state_on_vote(device, &request->vote, now))
+	if (qdevice_state_on_vote(device, &request->vote.vote, now))
 		connection_update_verdict(keeper);
-	node_lease_on_evidence(keeper, &request->evidence, now);
+	node_lease_on_evidence(keeper, &request->vote.evidence, now);
 	qdevice_state_on_lease(device, node_lease_lease(keeper));
-	qdevice_state_note_foreign(device, request->foreign_host, now);
+	qdevice_state_note_foreign(device, request->vote.foreign_host, now);
 	databases_view(keeper, &view);
 	qdevice_state_fill_status(
 	    device, connection_nodeid(keeper), &view, now, ret_status);
 	fencing_history_mark_fenced(keeper, ret_status);
 	qdevice_state_apply_limits(device, node_lease_lease(keeper),
-	    &request->evidence, now, ret_status);
+	    &request->vote.evidence, now, ret_status);
 	half = own_half(keeper, ret_status);
 	ret_status->is_entitled = databases_entitle(keeper, &half);
 	ret_status->has_switch = cib != NULL && cib->has_switch;
@@ -282,15 +282,15 @@ daemon_confirm_off(struct keeper *keeper, const struct request *request,
     struct answer *ret_answer)
 {
 	if (!qdevice_state_confirm_off(request,
-		connection_node_of(keeper, request->node),
+		connection_node_of(keeper, request->off.node),
 		&keeper->qdevice_state, keeper_now(keeper), ret_answer))
 		return;
 	log_warning("an administrator says that %s is off, and was off before "
 		    "it could go on alone (%s)",
-	    request->node, request->cause);
-	fencing_history_add(keeper, request->node,
+	    request->off.node, request->off.cause);
+	fencing_history_add(keeper, request->off.node,
 	    connection_name_of(keeper, connection_nodeid(keeper)),
-	    "administrator", request->cause);
+	    "administrator", request->off.cause);
 }
 
 /* Writes of files. */

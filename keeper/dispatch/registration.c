@@ -241,52 +241,53 @@ void
 registration_accept(struct database *database, const struct request *request,
     struct answer *answer, struct moment now)
 {
-	bool is_same = !is_new_registration(database, &request->registration);
+	bool is_same = !is_new_registration(database, request->registration);
 	bool is_elsewhere = strcmp(database->registration.metadatabase,
-				request->registration.metadatabase) != 0;
+				request->registration->metadatabase) != 0;
 	bool is_guarded_anew = strcmp(database->registration.watchdog,
-				   request->registration.watchdog) != 0;
+				   request->registration->watchdog) != 0;
 	bool is_opened_anew =
 	    database->registration.local_access !=
-		request->registration.local_access ||
+		request->registration->local_access ||
 	    strcmp(database->registration.regions,
-		request->registration.regions) != 0 ||
+		request->registration->regions) != 0 ||
 	    strcmp(database->registration.replication_access,
-		request->registration.replication_access) != 0;
+		request->registration->replication_access) != 0;
 	struct why why = { "" };
 
 	if (!is_same)
 		log_info("%s: an agent has registered the database in %s",
-		    database->name, request->registration.datadir);
+		    database->name, request->registration->datadir);
 	if (!database->is_registered) {
 		node_attributes_begin(database);
 		syncrep_begin(database, now);
 	}
 	start_retry_on_registration(database, request, now);
-	database->registration = request->registration;
+	database->registration = *request->registration;
 	database->is_registered = true;
-	database->has_saved_rows = request_read_extension(
-	    request, REQUEST_TAG_SAVED_ROWS, &(uint8_t){ 0 }, 1);
+	database->has_saved_rows = request->registers.has_saved_rows;
 	database->ordered_at = MOMENT_UNSET;
 	database->attended_at = now;
 	own_defect_read(database, now);
 	agent_reload_on_registration(
-	    &database->agent_reload, request->is_reload, now);
-	if (request->monitor_s > 0) {
-		monitor_watch_on_monitor(database, request->monitor_s, now);
+	    &database->agent_reload, request->registers.is_reload, now);
+	if (request->registers.monitor_s > 0) {
+		monitor_watch_on_monitor(
+		    database, request->registers.monitor_s, now);
 		promotion_run_on_monitor(database);
 		expire_announced_stop(database, now);
 	} else {
 		reload_probe_record_on_action(database, now);
 	}
-	if (!is_same || request->flag || is_elsewhere || is_guarded_anew ||
-	    is_opened_anew)
+	if (!is_same || request->registers.is_anew || is_elsewhere ||
+	    is_guarded_anew || is_opened_anew)
 		database->keeper->io->registry_save(
 		    database->name, &database->registration);
 	/* Read the data directory only after a start or a change, because its
 	 * disk may hang. */
-	if ((!is_same || request->flag || !database->observer.has_worker) &&
-	    !observer_start(database, &request->registration, now, &why)) {
+	if ((!is_same || request->registers.is_anew ||
+		!database->observer.has_worker) &&
+	    !observer_start(database, request->registration, now, &why)) {
 		answer->kind = ANSWER_REFUSED;
 		answer->why = why;
 	} else {
@@ -295,15 +296,16 @@ registration_accept(struct database *database, const struct request *request,
 	/* The agent says whether it is holding back a rebuild. Process that
 	 * now, so that lost commits are reported before the agent stops the
 	 * server for the rebuild. */
-	database->own_data.held = (enum content)(request->action & UINT8_MAX);
+	database->own_data.held =
+	    (enum content)(request->registers.held & UINT8_MAX);
 	database->own_data.ran_alone |=
-	    (request->action & CONTENT_RAN_ALONE) != 0;
+	    (request->registers.held & CONTENT_RAN_ALONE) != 0;
 	own_data_tick(database, now);
 	answer->awaits_check = standby_task_awaits_check(database);
 	answer->keeps_primary =
 	    stop_watch_on_registration(database, request, now);
 	registration_surroundings(database, now, &answer->around);
-	if (request->flag)
+	if (request->registers.is_anew)
 		node_attributes_renew(database);
 	database_report(database, now);
 }

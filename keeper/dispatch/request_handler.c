@@ -37,7 +37,7 @@
 #include "keeper/services/database/database_report.h"
 #include "keeper/services/database/observer.h"
 #include "lib/why.h"
-#include "protocol/request.h"
+#include "protocol/requests.h"
 
 #define DEADLINE_MAX_MS 600000
 /* The longest time for which a finished promotion is reported as still waiting,
@@ -81,8 +81,8 @@ ask_for_grant(const struct exchange *exchange)
 	const struct request *request = exchange->request;
 	struct answer *answer = exchange->answer;
 	struct moment now = exchange->now;
-	uint32_t deadline_ms = request->deadline_ms < DEADLINE_MAX_MS
-				   ? request->deadline_ms
+	uint32_t deadline_ms = request->grant.deadline_ms < DEADLINE_MAX_MS
+				   ? request->grant.deadline_ms
 				   : DEADLINE_MAX_MS;
 
 	if (!database->is_registered) {
@@ -90,8 +90,8 @@ ask_for_grant(const struct exchange *exchange)
 		return;
 	}
 	promotion_run_ask(database,
-	    request->cause[0] == '\0' ? "Pacemaker promotes it"
-				      : request->cause,
+	    request->grant.cause[0] == '\0' ? "Pacemaker promotes it"
+					    : request->grant.cause,
 	    deadline_ms, now);
 	promotion_status(database, answer);
 }
@@ -149,7 +149,7 @@ reply_about_region(const struct exchange *exchange)
 	struct answer *answer = exchange->answer;
 	struct moment now = exchange->now;
 
-	if (request->action == REQUEST_REGION_ROLE) {
+	if (request->region.action == REQUEST_REGION_ROLE) {
 		registration_surroundings(database, now, &answer->around);
 		region_rebuild_source(database, now, &answer->why);
 	} else if (!region_run_request(database, request, now, &answer->why)) {
@@ -172,7 +172,7 @@ set_pause(const struct exchange *exchange)
 		return;
 	}
 	next = *record;
-	pause_order(&next, PAUSE_BY_PERSON, exchange->request->flag);
+	pause_order(&next, PAUSE_BY_PERSON, exchange->request->is_paused);
 	if (record_equal(&next, record))
 		return;
 	(void)record_update_request(database, DATABASE_PEOPLE, &next);
@@ -239,7 +239,7 @@ stand_down(const struct exchange *exchange)
 	struct database *database = exchange->database;
 	struct moment now = exchange->now;
 
-	if (exchange->request->flag)
+	if (exchange->request->stays)
 		observer_stay(database);
 	else
 		observer_stand_down(database, now);
@@ -256,8 +256,8 @@ register_database(const struct exchange *exchange)
 static void
 unregister_database(const struct exchange *exchange)
 {
-	databases_unregister(exchange->database,
-	    &exchange->request->registration, exchange->now);
+	databases_unregister(
+	    exchange->database, exchange->request->registration, exchange->now);
 }
 
 static void
@@ -302,7 +302,7 @@ reply_with_source(const struct exchange *exchange)
 	struct copy_source source;
 
 	answer->kind = file_watch_describe_source(exchange->database,
-	    exchange->request->flag, exchange->now, &source);
+	    exchange->request->wants_last_source, exchange->now, &source);
 	if (answer->kind != ANSWER_DONE)
 		return;
 	memcpy(exchange->text, &source, sizeof(source));
@@ -397,19 +397,14 @@ reply_with_settings(const struct exchange *exchange)
 		refuse(answer, "no other keeper knows this database");
 		return;
 	}
-	settings = settings_exchange_ask(database, request->action, now);
+	settings =
+	    settings_exchange_ask(database, request->settings_offset, now);
 	if (settings == NULL) {
 		answer->kind = ANSWER_WAITING;
 		return;
 	}
 	memcpy(text, settings, sizeof(*settings));
-	/*
-	 * Leave out the struct member "piece" if it is unused, because the
-	 * agent of GaussHA 0.5.0 expects the structure without it.
-	 */
-	answer->ntext = settings->piece.kind == PIECE_NONE
-			    ? offsetof(struct primary_settings, piece)
-			    : sizeof(*settings);
+	answer->ntext = sizeof(*settings);
 }
 
 static void
@@ -422,11 +417,11 @@ close_ports(const struct exchange *exchange)
 	struct database *database =
 	    databases_add(keeper, request->database, now);
 	struct close_order order = { .access = LOCAL_ACCESS_OWNER,
-		.port = request->registration.port };
+		.port = request->close.port };
 	unsigned nnodes = 0;
 
 	snprintf(order.owner, sizeof(order.owner), "%.*s",
-	    (int)sizeof(order.owner) - 1, request->owner);
+	    (int)sizeof(order.owner) - 1, request->close.owner);
 	if (database == NULL || !close_order_send(database, &order)) {
 		refuse(
 		    answer, "the keeper cannot send the rules of local_access");
@@ -451,7 +446,7 @@ close_ports(const struct exchange *exchange)
 	 * keeper. Before that, the nodes' reports may describe packet filter
 	 * rules for another port.
 	 */
-	if (nnodes >= request->registration.nnodes &&
+	if (nnodes >= request->close.nnodes &&
 	    database->order.port == order.port)
 		answer->kind = ANSWER_DONE;
 }
@@ -490,7 +485,7 @@ reply_with_status(const struct exchange *exchange)
 
 	if (!names_known_databases(exchange))
 		return;
-	if (exchange->request->flag)
+	if (exchange->request->only_surveys)
 		request_surveys(exchange->keeper, name, exchange->now);
 	else
 		exchange->answer->ntext =
@@ -545,7 +540,7 @@ acquire_address(const struct exchange *exchange)
 static void
 leave_address(const struct exchange *exchange)
 {
-	addresses_leave(exchange->keeper, exchange->request->address);
+	addresses_leave(exchange->keeper, exchange->request->address.ip);
 	node_lease_tick(exchange->keeper, exchange->now);
 }
 
@@ -576,60 +571,48 @@ enum scope {
 	OF_NEW_DATABASE /* the database is added if necessary */
 };
 
-/*
- * Root may send every request. Members of the Unix group haclient may send only
- * those that read, or that do what Pacemaker's own tools allow them too.
- */
-enum permission { ROOT_ONLY, MEMBERS_TOO };
-
 static const struct request_handler {
 	void (*handle)(const struct exchange *exchange);
 	enum scope scope;
-	enum permission permission;
 } handlers[] = {
-	[REQUEST_REGISTER] = { register_database, OF_NEW_DATABASE, ROOT_ONLY },
-	[REQUEST_STAND_DOWN] = { stand_down, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_UNREGISTER] = { unregister_database, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_RELOAD] = { begin_reload, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_GRANT_ASK] = { ask_for_grant, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_GRANT_STATE] = { reply_with_promotion, OF_DATABASE,
-	    ROOT_ONLY },
-	[REQUEST_GRANT_OVER] = { give_up_grant, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_PAUSE] = { set_pause, OF_DATABASE, MEMBERS_TOO },
-	[REQUEST_SWITCHOVER] = { switch_over, OF_DATABASE, MEMBERS_TOO },
-	[REQUEST_SWITCHOVER_TRIAL] = { try_switchover, OF_DATABASE,
-	    MEMBERS_TOO },
-	[REQUEST_FORCE] = { switch_over, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_REARM] = { rearm, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_STATUS] = { reply_with_status, OF_NODE, MEMBERS_TOO },
-	[REQUEST_HISTORY] = { reply_with_history, OF_NODE, MEMBERS_TOO },
-	[REQUEST_VOTE_STATUS] = { exchange_vote, OF_NODE, ROOT_ONLY },
-	[REQUEST_OFF] = { confirm_off, OF_NODE, ROOT_ONLY },
-	[REQUEST_FENCE] = { fence_node, OF_NODE, ROOT_ONLY },
-	[REQUEST_FENCE_LIST] = { list_nodes, OF_NODE, ROOT_ONLY },
-	[REQUEST_FENCE_GATE] = { fence_node, OF_NODE, ROOT_ONLY },
-	[REQUEST_ADDRESS_ACQUIRE] = { acquire_address, OF_NODE, ROOT_ONLY },
-	[REQUEST_ADDRESS_LEFT] = { leave_address, OF_NODE, ROOT_ONLY },
-	[REQUEST_ADDRESS_CONFLICT] = { contest_address, OF_NODE, ROOT_ONLY },
-	[REQUEST_RELEASE] = { release_database, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_TASK] = { order_task, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_TASK_CLAIM] = { claim_task, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_SOURCE] = { reply_with_source, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_REBUILD_ERROR] = { note_rebuild_error, OF_DATABASE,
-	    ROOT_ONLY },
-	[REQUEST_REBUILD_CHECKED] = { note_rebuild_check, OF_DATABASE,
-	    ROOT_ONLY },
-	[REQUEST_NEW_PEER] = { readdress_peer, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_SERVER] = { reply_with_server, OF_NODE, ROOT_ONLY },
-	[REQUEST_CHECKPOINT] = { begin_checkpoints, OF_NODE, ROOT_ONLY },
-	[REQUEST_SETTINGS] = { reply_with_settings, OF_NODE, ROOT_ONLY },
-	[REQUEST_CLOSE] = { close_ports, OF_NODE, ROOT_ONLY },
-	[REQUEST_DRAIN] = { drain, OF_DATABASE, MEMBERS_TOO },
-	[REQUEST_PARTS] = { collect_parts, OF_NODE, ROOT_ONLY },
-	[REQUEST_REGION] = { reply_about_region, OF_DATABASE, ROOT_ONLY },
-	[REQUEST_REMOTE] = { run_remotely, OF_NODE, ROOT_ONLY },
-	[REQUEST_FAILOVER_WAITS] = { reply_about_failover, OF_DATABASE,
-	    ROOT_ONLY },
+	[REQUEST_REGISTER] = { register_database, OF_NEW_DATABASE },
+	[REQUEST_STAND_DOWN] = { stand_down, OF_DATABASE },
+	[REQUEST_UNREGISTER] = { unregister_database, OF_DATABASE },
+	[REQUEST_RELOAD] = { begin_reload, OF_DATABASE },
+	[REQUEST_GRANT_ASK] = { ask_for_grant, OF_DATABASE },
+	[REQUEST_GRANT_STATE] = { reply_with_promotion, OF_DATABASE },
+	[REQUEST_GRANT_OVER] = { give_up_grant, OF_DATABASE },
+	[REQUEST_PAUSE] = { set_pause, OF_DATABASE },
+	[REQUEST_SWITCHOVER] = { switch_over, OF_DATABASE },
+	[REQUEST_SWITCHOVER_TRIAL] = { try_switchover, OF_DATABASE },
+	[REQUEST_FORCE] = { switch_over, OF_DATABASE },
+	[REQUEST_REARM] = { rearm, OF_DATABASE },
+	[REQUEST_STATUS] = { reply_with_status, OF_NODE },
+	[REQUEST_HISTORY] = { reply_with_history, OF_NODE },
+	[REQUEST_VOTE_STATUS] = { exchange_vote, OF_NODE },
+	[REQUEST_OFF] = { confirm_off, OF_NODE },
+	[REQUEST_FENCE] = { fence_node, OF_NODE },
+	[REQUEST_FENCE_LIST] = { list_nodes, OF_NODE },
+	[REQUEST_FENCE_GATE] = { fence_node, OF_NODE },
+	[REQUEST_ADDRESS_ACQUIRE] = { acquire_address, OF_NODE },
+	[REQUEST_ADDRESS_LEFT] = { leave_address, OF_NODE },
+	[REQUEST_ADDRESS_CONFLICT] = { contest_address, OF_NODE },
+	[REQUEST_RELEASE] = { release_database, OF_DATABASE },
+	[REQUEST_TASK] = { order_task, OF_DATABASE },
+	[REQUEST_TASK_CLAIM] = { claim_task, OF_DATABASE },
+	[REQUEST_SOURCE] = { reply_with_source, OF_DATABASE },
+	[REQUEST_REBUILD_ERROR] = { note_rebuild_error, OF_DATABASE },
+	[REQUEST_REBUILD_CHECKED] = { note_rebuild_check, OF_DATABASE },
+	[REQUEST_NEW_PEER] = { readdress_peer, OF_DATABASE },
+	[REQUEST_SERVER] = { reply_with_server, OF_NODE },
+	[REQUEST_CHECKPOINT] = { begin_checkpoints, OF_NODE },
+	[REQUEST_SETTINGS] = { reply_with_settings, OF_NODE },
+	[REQUEST_CLOSE] = { close_ports, OF_NODE },
+	[REQUEST_DRAIN] = { drain, OF_DATABASE },
+	[REQUEST_PARTS] = { collect_parts, OF_NODE },
+	[REQUEST_REGION] = { reply_about_region, OF_DATABASE },
+	[REQUEST_REMOTE] = { run_remotely, OF_NODE },
+	[REQUEST_FAILOVER_WAITS] = { reply_about_failover, OF_DATABASE },
 };
 
 static bool
@@ -652,23 +635,23 @@ request_handler_answer(struct keeper *keeper, uid_t uid,
     const struct request *request, struct answer *ret_answer,
     char text[ANSWER_TEXT_MAX])
 {
-	struct request_handler handler = { NULL, OF_NODE, ROOT_ONLY };
+	const struct request_description *description =
+	    request_describe(request->kind);
 	struct exchange exchange = { .keeper = keeper,
 		.request = request,
 		.answer = ret_answer,
 		.text = text,
 		.now = keeper_now(keeper) };
 
-	if (request->kind < sizeof(handlers) / sizeof(handlers[0]))
-		handler = handlers[request->kind];
 	ret_answer->kind = ANSWER_DONE;
-	if (uid != 0 && handler.permission == ROOT_ONLY)
+	if (uid != 0 && (description == NULL ||
+			    description->permission == REQUEST_ROOT_ONLY))
 		refuse(ret_answer, "only root may ask that");
-	else if (handler.handle == NULL)
+	else if (description == NULL)
 		refuse(ret_answer, "the keeper does not know this request");
-	else if (handler.scope != OF_NODE &&
-		 !find_database(&exchange, handler.scope))
+	else if (handlers[request->kind].scope != OF_NODE &&
+		 !find_database(&exchange, handlers[request->kind].scope))
 		refuse(ret_answer, "the keeper knows no such database");
 	else
-		handler.handle(&exchange);
+		handlers[request->kind].handle(&exchange);
 }

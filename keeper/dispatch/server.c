@@ -22,6 +22,7 @@
 #include "lib/why.h"
 #include "lib/worker.h"
 #include "protocol/keeper_socket.h"
+#include "protocol/requests.h"
 
 /* A descriptor that is polled for libqb, and libqb's callback for it. */
 struct watched {
@@ -137,7 +138,7 @@ server_poll_handlers(void)
 
 struct server_frame {
 	struct qb_ipc_request_header header;
-	struct request request;
+	struct request_frame request;
 };
 
 struct server_reply {
@@ -216,42 +217,6 @@ client_of(qb_ipcs_connection_t *connection)
 	return *client;
 }
 
-static void
-refuse(struct answer *answer, const char *sentence)
-{
-	answer->kind = ANSWER_REFUSED;
-	why_set(&answer->why, "%s", sentence);
-}
-
-/* Returns false if the request is from another version. Terminates all texts,
- * so that later code need not check them. */
-static bool
-validate_frame(struct server_frame *frame, size_t size)
-{
-	struct request *request = &frame->request;
-	struct request_registration *of = &request->registration;
-
-	if (size < offsetof(struct server_frame, request.extension) ||
-	    request->version != REQUEST_VERSION ||
-	    of->nsync_targets > REQUEST_SYNC_TARGETS_MAX ||
-	    request->vote.nnodes > QDEVICE_NODES_MAX)
-		return false;
-	UNTRUSTED_END_TEXT(request->database);
-	UNTRUSTED_END_TEXT(request->cause);
-	UNTRUSTED_END_TEXT(request->node);
-	UNTRUSTED_END_TEXT(request->address);
-	UNTRUSTED_END_TEXT(of->node);
-	UNTRUSTED_END_TEXT(of->datadir);
-	UNTRUSTED_END_TEXT(of->regions);
-	UNTRUSTED_END_TEXT(of->gausshome);
-	UNTRUSTED_END_TEXT(of->replication_access);
-	UNTRUSTED_END_TEXT(of->watchdog);
-	UNTRUSTED_END_TEXT(of->zone);
-	UNTRUSTED_END_TEXT(of->sick);
-	UNTRUSTED_END_TEXT(of->metadatabase);
-	return true;
-}
-
 /*
  * Handles one request. Copies it first, because it lies in shared memory that
  * the client can still change.
@@ -260,6 +225,7 @@ static int32_t
 process_request(qb_ipcs_connection_t *connection, void *data, size_t size)
 {
 	static struct server_frame frame;
+	struct request request;
 	struct iovec piece = { .iov_base = &reply };
 	ssize_t n;
 
@@ -268,12 +234,15 @@ process_request(qb_ipcs_connection_t *connection, void *data, size_t size)
 	memset(&reply.header, 0, sizeof(reply.header));
 	memset(&reply.answer, 0, sizeof(reply.answer));
 	reply.answer.version = REQUEST_VERSION;
-	if (!validate_frame(&frame, size))
-		refuse(&reply.answer, "the keeper is of another version");
-
-	else
-		answers(client_of(connection), &frame.request, &reply.answer,
-		    reply.text);
+	if (size >= sizeof(frame.header) &&
+	    request_get(
+		&frame.request, size - sizeof(frame.header), &request)) {
+		answers(
+		    client_of(connection), &request, &reply.answer, reply.text);
+	} else {
+		reply.answer.kind = ANSWER_REFUSED;
+		why_set(&reply.answer.why, "the keeper is of another version");
+	}
 	if (reply.answer.ntext > ANSWER_TEXT_MAX)
 		reply.answer.ntext = 0;
 	piece.iov_len =
@@ -344,7 +313,7 @@ log_holder(const struct socket_holder *holder)
 }
 
 /* Listens on a second socket name if an untrusted process has taken the usual
- * one. Clients of GaussHA 0.4.8 and older know only the usual name. */
+ * one. */
 static int
 listen_beside(void)
 {

@@ -3,7 +3,7 @@
  * server.h - answers requests of agents and tools on this node. The only file
  * that uses the server side of libqb's IPC.
  *
- * Root and members of haclient may connect; request_handler.c lists the
+ * Root and members of haclient may connect; protocol/requests.c lists the
  * requests that haclient may send. Members of gaussha-status use
  * status_server.h.
  */

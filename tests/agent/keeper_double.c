@@ -84,11 +84,11 @@ static struct node *
 node_of(const struct request *request)
 {
 	for (unsigned i = 0; i < nnodes; i++)
-		if (strcmp(nodes[i].of.node, request->registration.node) == 0)
+		if (strcmp(nodes[i].of.node, request->registration->node) == 0)
 			return &nodes[i];
 	if (nnodes == NODES_MAX)
 		return NULL;
-	nodes[nnodes].of = request->registration;
+	nodes[nnodes].of = *request->registration;
 	return &nodes[nnodes++];
 }
 
@@ -206,7 +206,7 @@ static void
 register_it(
     struct node *node, const struct request *request, struct answer *answer)
 {
-	node->of = request->registration;
+	node->of = *request->registration;
 	node->is_registered = true;
 	answer->kind = ANSWER_DONE;
 	look_around(&answer->around);
@@ -310,10 +310,11 @@ note(const struct request *request)
 	static const char *const words[] = { "?", "register", "stand-down",
 		"unregister", "reload", "grant-ask", "grant-state",
 		"grant-over" };
-	bool anew = request->kind == REQUEST_REGISTER && request->flag;
+	bool anew =
+	    request->kind == REQUEST_REGISTER && request->registers.is_anew;
 	char line[128];
 	int n = snprintf(line, sizeof(line), "%s %s%s\n",
-	    request->registration.node,
+	    request->registration->node,
 	    request->kind < sizeof(words) / sizeof(words[0])
 		? words[request->kind]
 		: words[0],
@@ -356,7 +357,9 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 		answer->kind = request->kind == REQUEST_SWITCHOVER_TRIAL
 				   ? ANSWER_REFUSED
 				   : ANSWER_DONE;
-		answer->ntext = (uint32_t)strlen(text);
+		if (request->kind == REQUEST_HISTORY ||
+		    (request->kind == REQUEST_STATUS && !request->only_surveys))
+			answer->ntext = (uint32_t)strlen(text);
 		return;
 	}
 	/* What an agent did not get is no act of it. */
@@ -379,7 +382,7 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 		register_it(node, request, answer);
 		break;
 	case REQUEST_STAND_DOWN:
-		node->is_stood_down = !request->flag;
+		node->is_stood_down = !request->stays;
 		break;
 	case REQUEST_UNREGISTER:
 		node->is_registered = node->was_primary = false;

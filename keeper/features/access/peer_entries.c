@@ -517,16 +517,16 @@ peer_readdress_request(
 	const char *old = find_older_keeper(database);
 	struct new_peer_message message;
 
-	if (!readdress_is_host(request->node) ||
-	    !readdress_is_host(request->address))
+	if (!readdress_is_host(request->new_peer.from) ||
+	    !readdress_is_host(request->new_peer.to))
 		return why_fail(why, "\"%s\" and \"%s\" must be two addresses",
-		    request->node, request->address);
+		    request->new_peer.from, request->new_peer.to);
 	if (old != NULL)
 		return why_fail(why,
 		    "%s has an older GaussHA, which cannot do this: upgrade it first",
 		    old);
-	memcpy(message.from, request->node, sizeof(message.from));
-	memcpy(message.to, request->address, sizeof(message.to));
+	TEXT_COPY(message.from, request->new_peer.from);
+	TEXT_COPY(message.to, request->new_peer.to);
 	if (database_send_peer(database, &message))
 		return true;
 	return why_fail(

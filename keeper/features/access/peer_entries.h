@@ -111,8 +111,7 @@ bool peer_entries_awaits(
 
 /*
  * Asks all keepers to replace a node's address in the database's configuration.
- * request->node is the old address, and request->address the new one. Returns
- * false with the reason if it fails.
+ * Returns false with the reason if it fails.
  */
 bool peer_readdress_request(
     struct database *database, const struct request *request, struct why *why);

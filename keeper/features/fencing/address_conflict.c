@@ -131,7 +131,7 @@ void
 address_conflict_ask(struct keeper *keeper, const struct request *request,
     struct moment now, struct answer *answer)
 {
-	struct address_claim *claim = claim_of(keeper, request->address);
+	struct address_claim *claim = claim_of(keeper, request->address.ip);
 
 	if (moment_between_ms(claim->asked, now) >= ASK_MS) {
 		claim->asked = now;

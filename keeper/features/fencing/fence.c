@@ -559,8 +559,9 @@ fenced_at_s(const struct keeper *keeper, const struct request *request,
 {
 	int64_t read_s = fencing_poll_newest_s(keeper, node);
 
-	return strcmp(request->node, node) == 0 && request->fenced_at_s > read_s
-		   ? request->fenced_at_s
+	return strcmp(request->address.fenced_node, node) == 0 &&
+		       request->address.fenced_at_s > read_s
+		   ? request->address.fenced_at_s
 		   : read_s;
 }
 
@@ -570,7 +571,7 @@ list_others(const struct keeper *keeper, const struct request *request,
 {
 	static struct address_other others[PARTITION_NODES_MAX];
 	static char names[PARTITION_NODES_MAX][REQUEST_NAME_MAX];
-	uint32_t node, mark = addresses_hash(request->address);
+	uint32_t node, mark = addresses_hash(request->address.ip);
 	unsigned n = 0;
 
 	for (unsigned i = 0;
@@ -607,7 +608,8 @@ fence_ask_address(struct keeper *keeper, const struct request *request,
 		.has_lease = node_lease_is_held(keeper, now) &&
 			     node_watchdog_may_serve(keeper, now),
 		.is_dropping = addresses_are_dropped(keeper),
-		.was_ours = addresses_is_recent(keeper, request->address, now),
+		.was_ours =
+		    addresses_is_recent(keeper, request->address.ip, now),
 		.all_reported = lease_all_reported(node_lease_lease(keeper),
 		    fence->group.nodes, fence->group.nnodes),
 	};
@@ -620,12 +622,12 @@ fence_ask_address(struct keeper *keeper, const struct request *request,
 		return;
 	/* Register the address first, so that this node requests a lease for it
 	 * from now on. */
-	if (!addresses_hold(keeper, request->address, now)) {
+	if (!addresses_hold(keeper, request->address.ip, now)) {
 		answer->kind = ANSWER_REFUSED;
 		why_set(&answer->why, "the keeper has no room for an address");
 		return;
 	}
-	addresses_assign(keeper, request->address, request->database);
+	addresses_assign(keeper, request->address.ip, request->database);
 	node_lease_tick(keeper, now);
 	facts.others = list_others(keeper, request, now, &facts.nothers);
 	verdict = decide_address(&facts, &other);
@@ -644,29 +646,29 @@ check_may_fence(struct keeper *keeper, const struct request *request,
     struct moment now, struct answer *answer)
 {
 	struct fence_round nothing = { .node = connection_node_of(
-					   keeper, request->node) };
+					   keeper, request->fence.node) };
 	struct fence_facts facts;
 	enum fence_verdict verdict;
 
-	gather_facts(keeper, &nothing, request->node, now, &facts);
+	gather_facts(keeper, &nothing, request->fence.node, now, &facts);
 	facts.may_switch_off =
 	    request->kind == REQUEST_FENCE_GATE &&
 	    qdevice_state_may_switch_off(&keeper->qdevice_state, now) &&
-	    snapshot_is_gated(
-		snapshot_current_cib(keeper, MOMENT_UNSET), request->node);
+	    snapshot_is_gated(snapshot_current_cib(keeper, MOMENT_UNSET),
+		request->fence.node);
 	verdict = decide_fence_gate(&facts);
 	decide_fence_why(&facts, verdict, &answer->why);
 	answer_verdict(&nothing, verdict, now, answer);
 	if (answer->kind == ANSWER_DONE)
 		why_set(&answer->why, "this node may have %s fenced",
-		    request->node);
+		    request->fence.node);
 }
 
 void
 fence_ask(struct keeper *keeper, const struct request *request,
     struct moment now, struct answer *answer)
 {
-	uint32_t node = connection_node_of(keeper, request->node);
+	uint32_t node = connection_node_of(keeper, request->fence.node);
 	struct fence_facts facts;
 	enum fence_verdict verdict;
 	struct fence_round *round;
@@ -676,14 +678,14 @@ fence_ask(struct keeper *keeper, const struct request *request,
 		return;
 	}
 	round = round_of(keeper, node, now);
-	gather_facts(keeper, round, request->node, now, &facts);
+	gather_facts(keeper, round, request->fence.node, now, &facts);
 	if (decide_fence_gate(&facts) == FENCE_NO_LEASE)
-		send_order(keeper, round, request->action, now);
+		send_order(keeper, round, request->fence.action, now);
 	verdict = decide_fence(&facts);
 	decide_fence_why(&facts, verdict, &answer->why);
 	answer_verdict(round, verdict, now, answer);
 	if (answer->kind == ANSWER_DONE)
-		record_proof(keeper, round, request->node, &answer->why);
+		record_proof(keeper, round, request->fence.node, &answer->why);
 }
 
 size_t

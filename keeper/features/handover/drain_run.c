@@ -42,10 +42,10 @@ drain_run_request(
 {
 	struct drain_run *run = &database->drain_run;
 
-	run->wanted_term = request->action;
+	run->wanted_term = request->drain.term;
 	run->wanted_until = moment_after(
-	    now, request->deadline_ms < WANTED_MAX_MS ? request->deadline_ms
-						      : WANTED_MAX_MS);
+	    now, request->drain.for_ms < WANTED_MAX_MS ? request->drain.for_ms
+						       : WANTED_MAX_MS);
 	database_report(database, now);
 }
 

@@ -438,10 +438,9 @@ stop_watch_on_registration(
     struct database *database, const struct request *request, struct moment now)
 {
 	struct stop_watch *watch = &database->stop_watch;
-	struct request_monitor monitor;
+	const struct request_monitor monitor = request->registers.monitor;
 
-	if (!request_read_extension(
-		request, REQUEST_TAG_MONITOR, &monitor, sizeof(monitor)))
+	if (monitor.interval_s == 0)
 		return false;
 	follow_server(watch, database->observer.pid);
 	watch->monitor = monitor;

@@ -117,9 +117,10 @@ static enum wal_test_result
 test_result(const struct database *database, const struct request *request,
     uint32_t node, struct moment now)
 {
-	return request->kind == REQUEST_FORCE || request->action == 0
+	return request->kind == REQUEST_FORCE || request->switchover.id == 0
 		   ? WAL_TEST_IMPOSSIBLE
-		   : wal_test_result(database, request->action, node, now);
+		   : wal_test_result(
+			 database, request->switchover.id, node, now);
 }
 
 /*
@@ -134,7 +135,7 @@ may_switch_to(const struct database *database, const struct request *request,
 	struct switchover_facts facts;
 
 	gather_facts(database, node, is_forced, now, &facts);
-	facts.world.is_wanted = request->node[0] != '\0';
+	facts.world.is_wanted = request->switchover.node[0] != '\0';
 	facts.follows &= test_result(database, request, node, now) !=
 			 WAL_TEST_RECEIVES_NOTHING;
 	if (!decide_switchover(&facts, peers_names(&database->peers), why))
@@ -171,8 +172,8 @@ choose_target(struct database *database, const struct request *request,
 				    report->node, now, ret_skipped);
 		return 0;
 	}
-	if (request->action == 0 || request->action != first->id)
-		*first = (struct switchover_choice){ request->action,
+	if (request->switchover.id == 0 || request->switchover.id != first->id)
+		*first = (struct switchover_choice){ request->switchover.id,
 			succession.ranks[0].node };
 	if (may_switch_to(database, request, first->node, now, ret_skipped))
 		return first->node;
@@ -188,14 +189,15 @@ static uint32_t
 find_target(struct database *database, const struct request *request,
     struct moment now, struct why *ret_why)
 {
-	const struct peer *peer = peers_named(&database->peers, request->node);
+	const struct peer *peer =
+	    peers_named(&database->peers, request->switchover.node);
 
 	why_set(ret_why, "%s", "");
-	if (request->node[0] == '\0')
+	if (request->switchover.node[0] == '\0')
 		return choose_target(database, request, now, ret_why);
 	if (peer == NULL)
 		why_set(ret_why, "no keeper has reported a database on %s",
-		    request->node);
+		    request->switchover.node);
 	else if (may_switch_to(database, request, peer->node, now, ret_why))
 		return peer->node;
 	return 0;
@@ -210,10 +212,10 @@ find_tested_target(struct database *database, const struct request *request,
 	*ret_node = find_target(database, request, now, ret_why);
 	if (*ret_node == 0 || test_result(database, request, *ret_node, now) !=
 				  WAL_TEST_PENDING) {
-		wal_test_end_request(database, request->action, now);
+		wal_test_end_request(database, request->switchover.id, now);
 		return true;
 	}
-	wal_test_request(database, request->action, now);
+	wal_test_request(database, request->switchover.id, now);
 	why_set(ret_why, "%s has not shown yet that it receives WAL",
 	    peers_name(&database->peers, *ret_node));
 	return false;
@@ -244,7 +246,7 @@ switchover_request(struct database *database, const struct request *request,
 	if (node == 0)
 		return ANSWER_REFUSED;
 	if (!broadcast_switchover(database, node,
-		request->kind == REQUEST_FORCE, request->cause)) {
+		request->kind == REQUEST_FORCE, request->switchover.cause)) {
 		why_set(why,
 		    "cannot notify the other keepers: corosync is not running");
 		return ANSWER_REFUSED;

@@ -61,7 +61,7 @@ struct switchover_choice {
 
 /*
  * Checks a REQUEST_SWITCHOVER or REQUEST_FORCE, and sends it to all keepers.
- * request->node is a name, or "" to choose the best standby. Returns
+ * Returns
  * ANSWER_WAITING until that standby has shown that it receives WAL. *why is
  * always set.
  */

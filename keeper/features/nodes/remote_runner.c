@@ -89,12 +89,7 @@ void
 remote_runner_request(struct keeper *keeper, const struct request *request,
     struct answer *answer, char *text)
 {
-	struct remote_call call = { .id = request->action };
-	char *rest;
-
-	call.node = (uint32_t)strtoul(request->remote_call, &rest, 10);
-	call.command = (uint32_t)strtoul(rest, NULL, 10);
-	text[0] = (char)send_call(keeper, &call, &answer->why);
+	text[0] = (char)send_call(keeper, &request->remote, &answer->why);
 	answer->ntext = 1;
 }
 
@@ -210,11 +205,10 @@ remote_part_request(
 	static struct part_message message = { .kind = PART_CODE_COLLECT };
 	const struct database *database = databases_at(keeper, 0);
 	unsigned char buf[256];
-	char *rest;
 
-	message.id = request->action;
-	message.from_s = (uint32_t)strtoul(request->time_span, &rest, 10);
-	message.to_s = (uint32_t)strtoul(rest, NULL, 10);
+	message.id = request->parts.id;
+	message.from_s = request->parts.from_s;
+	message.to_s = request->parts.to_s;
 	if (database == NULL)
 		why_set(&answer->why,
 		    "the keeper of this node knows no database yet");

@@ -45,9 +45,10 @@ start_retry_on_registration(
 	/* Forget a failed start only at a monitor or a new start. Other actions
 	 * prove nothing: Pacemaker may run a demote between the failed start
 	 * and the stop. */
-	if (request->monitor_s > 0 || !database->is_registered)
+	if (request->registers.monitor_s > 0 || !database->is_registered)
 		retry->failed_at = MOMENT_UNSET;
-	if (request->monitor_s == 0 && request->registration.sick[0] != '\0') {
+	if (request->registers.monitor_s == 0 &&
+	    request->registration->sick[0] != '\0') {
 		retry->failed_at = now;
 		retry->took_ms = moment_between_ms(retry->registered_at, now);
 	}

@@ -550,7 +550,8 @@ take_over(struct database *database, const struct request *request,
 	const struct report *leader = region_state_head(database, now);
 	struct region_facts facts = region_state_facts(database, now);
 	const char *veto = decide_region_takeover(&facts);
-	static struct request forced;
+	struct request forced = { .kind = REQUEST_FORCE,
+		.switchover.cause = request->region.cause };
 	static struct record next;
 
 	if (veto == NULL && facts.own.stance != REGION_LEADS &&
@@ -559,7 +560,7 @@ take_over(struct database *database, const struct request *request,
 		veto =
 		    "this region has no leader that runs as a standby with usable data";
 	why_set(why, "%s", veto == NULL ? "" : veto);
-	if (veto != NULL || request->flag)
+	if (veto != NULL || request->region.only_asks)
 		return veto == NULL;
 	if (facts.own.stance == REGION_LEADS) {
 		next = *view_record(&database->view);
@@ -567,9 +568,7 @@ take_over(struct database *database, const struct request *request,
 		(void)record_update_request(database, DATABASE_PEOPLE, &next);
 		return true;
 	}
-	forced = *request;
-	forced.kind = REQUEST_FORCE;
-	strcpy(forced.node, leader->name);
+	forced.switchover.node = leader->name;
 	return switchover_request(database, &forced, now, why) == ANSWER_DONE;
 }
 
@@ -579,12 +578,14 @@ region_run_request(struct database *database, const struct request *request,
 {
 	const char *veto = common_veto(database, now);
 
-	if (veto == NULL && request->action == REQUEST_REGION_TAKEOVER)
+	if (veto == NULL && request->region.action == REQUEST_REGION_TAKEOVER)
 		return take_over(database, request, now, why);
-	if (veto == NULL && request->action == REQUEST_REGION_SWITCH)
+	if (veto == NULL && request->region.action == REQUEST_REGION_SWITCH)
 		veto = begin_switch(database, now);
-	else if (veto == NULL && request->action == REQUEST_REGION_FOLLOW)
-		veto = begin_following(database, request->flag, now);
+	else if (veto == NULL &&
+		 request->region.action == REQUEST_REGION_FOLLOW)
+		veto =
+		    begin_following(database, request->region.only_asks, now);
 	else if (veto == NULL)
 		veto = "the keeper does not know this request";
 	why_set(why, "%s", veto == NULL ? "" : veto);

@@ -2,6 +2,7 @@
 #include "keeper/features/replication/standby_task.h"
 
 #include <stddef.h>
+#include <stdio.h>
 
 #include "keeper/core/promotion/upstream.h"
 #include "keeper/core/region/region_state.h"
@@ -134,9 +135,9 @@ gather_task_facts(const struct database *database,
 	const struct report *report;
 
 	*facts = (struct standby_task_facts){
-		.task = (enum request_task)request->action,
-		.node = request->node,
-		.source = request->address,
+		.task = request->task.kind,
+		.node = request->task.node,
+		.source = request->task.source,
 		.is_known = peer != NULL,
 		.has_database = peer != NULL && peer->report.has_database,
 		.has_primary =
@@ -144,7 +145,7 @@ gather_task_facts(const struct database *database,
 		/* Naming the primary as the source is the same as naming no
 		 * source. */
 		.from.is_named =
-		    request->address[0] != '\0' && !is_primary(source),
+		    request->task.source[0] != '\0' && !is_primary(source),
 		.from.is_known = source != NULL,
 	};
 	if (peer == NULL)
@@ -176,15 +177,16 @@ bool
 standby_task_request(struct database *database, const struct request *request,
     struct moment now, struct why *why)
 {
-	const struct peer *peer = peers_named(&database->peers, request->node);
+	const struct peer *peer =
+	    peers_named(&database->peers, request->task.node);
 	const struct peer *source =
-	    peers_named(&database->peers, request->address);
+	    peers_named(&database->peers, request->task.source);
 	struct standby_task_facts facts;
-	struct task_message message = { .task = request->action,
+	struct task_message message = { .task = request->task.kind,
 		.for_ms = FOR_MS };
 
-	if (request->action != REQUEST_TASK_RESTART &&
-	    request->action != REQUEST_TASK_REBUILD)
+	if (request->task.kind != REQUEST_TASK_RESTART &&
+	    request->task.kind != REQUEST_TASK_REBUILD)
 		return why_fail(why, "the keeper does not know this task");
 	gather_task_facts(database, request, peer, source, now, &facts);
 	if (!decide_standby_task(&facts, why))
@@ -193,8 +195,8 @@ standby_task_request(struct database *database, const struct request *request,
 	message.source = facts.from.is_named ? source->node : 0;
 	/* Every keeper receives it in standby_task_on_message(). */
 	if (database_send_task(database, &message)) {
-		why_set(why, "%s is to be %s", request->node,
-		    task_participle(request->action));
+		why_set(why, "%s is to be %s", request->task.node,
+		    task_participle(request->task.kind));
 		return true;
 	}
 	return why_fail(
@@ -333,10 +335,10 @@ standby_task_note_error(
 {
 	struct rebuild_error *error = &database->rebuild_error;
 
-	(void)request_read_extension(
-	    request, REQUEST_TAG_ERROR, error->text, sizeof(error->text) - 1);
+	snprintf(error->text, sizeof(error->text), "%.*s",
+	    (int)sizeof(error->text) - 1, request->rebuild_error.text);
 	count_error(error);
-	if (request->flag &&
+	if (request->rebuild_error.ends_order &&
 	    database->standby_task.kind == REQUEST_TASK_REBUILD) {
 		log_warning("%s: the request to rebuild is dropped: %s",
 		    database->name, error->text);

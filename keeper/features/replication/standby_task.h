@@ -69,8 +69,7 @@ struct standby_task {
 };
 
 /* Checks an administrator's request to restart or rebuild a standby, and sends
- * it to all keepers. request->node is the standby, request->action the task,
- * and request->address the source node. Returns false with the reason if the
+ * it to all keepers. Returns false with the reason if the
  * request is refused. */
 bool standby_task_request(struct database *database,
     const struct request *request, struct moment now, struct why *why);

@@ -425,9 +425,9 @@ qdevice_state_confirm_off(const struct request *request, uint32_t node,
 		return false;
 	}
 	ret_answer->occasion = vote->occasion;
-	if (!request->flag)
+	if (!request->off.confirms)
 		return false;
-	if (!qdevice_same_occasion(&request->occasion, &vote->occasion)) {
+	if (!qdevice_same_occasion(&request->off.occasion, &vote->occasion)) {
 		refuse(ret_answer,
 		    "the situation has changed since you were asked");
 		return false;

@@ -54,10 +54,12 @@ outcome_word(enum client_outcome outcome)
 	return "failed";
 }
 
+static struct request_registration registration;
+
 static void
 set(struct request *request, const char *name, const char *value)
 {
-	struct request_registration *of = &request->registration;
+	struct request_registration *of = &registration;
 	uint32_t number = (uint32_t)strtoul(value, NULL, 10);
 
 	if (strcmp(name, "node") == 0)
@@ -67,7 +69,10 @@ set(struct request *request, const char *name, const char *value)
 	else if (strcmp(name, "gausshome") == 0)
 		snprintf(of->gausshome, sizeof(of->gausshome), "%s", value);
 	else if (strcmp(name, "cause") == 0)
-		snprintf(request->cause, sizeof(request->cause), "%s", value);
+		*(request->kind == REQUEST_GRANT_ASK ? &request->grant.cause
+		    : request->kind == REQUEST_CLOSE
+			? &request->close.owner
+			: &request->switchover.cause) = value;
 	else if (strcmp(name, "port") == 0)
 		of->port = number;
 	else if (strcmp(name, "ndatabases") == 0)
@@ -81,9 +86,11 @@ set(struct request *request, const char *name, const char *value)
 	else if (strcmp(name, "full") == 0)
 		of->full = number != 0;
 	else if (strcmp(name, "flag") == 0)
-		request->flag = number != 0;
+		*(request->kind == REQUEST_REGISTER
+			? &request->registers.is_anew
+			: &request->is_paused) = number != 0;
 	else if (strcmp(name, "deadline_ms") == 0)
-		request->deadline_ms = number;
+		request->grant.deadline_ms = number;
 	else
 		exit(2);
 	of->nsync_targets = of->full ? 1 : 0;
@@ -103,7 +110,8 @@ main(int argc, char **argv)
 	for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++)
 		if (strcmp(kinds[i].word, argv[1]) == 0)
 			request.kind = kinds[i].kind;
-	snprintf(request.database, sizeof(request.database), "%s", argv[2]);
+	request.database = argv[2];
+	request.registration = &registration;
 	for (int i = 3; i < argc; i++) {
 		char *value = strchr(argv[i], '=');
 
@@ -111,6 +119,10 @@ main(int argc, char **argv)
 			return 2;
 		*value = '\0';
 		set(&request, argv[i], value + 1);
+	}
+	if (request.kind == REQUEST_CLOSE) {
+		request.close.port = registration.port;
+		request.close.nnodes = registration.ndatabases;
 	}
 	outcome = client_ask(&request, moment_after(moment_now(), 2000),
 	    &answer, text, sizeof(text), &why);

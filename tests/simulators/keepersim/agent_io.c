@@ -62,13 +62,22 @@ bool
 agent_ask(struct node *node, enum request_kind kind, bool flag)
 {
 	struct resource *resource = &node->resource;
-	struct request request = { .kind = kind,
-		.database = DATABASE,
-		.address = ADDRESS,
-		.flag = flag,
-		.deadline_ms = (uint32_t)(resource->deadline - world.now) };
+	struct request_registration of = { .port = 0 };
+	struct request request = {
+		.kind = kind, .database = DATABASE, .registration = &of
+	};
 
-	fill_registration(node, &request.registration);
+	if (kind == REQUEST_GRANT_ASK)
+		request.grant.deadline_ms =
+		    (uint32_t)(resource->deadline - world.now);
+	else if (kind == REQUEST_ADDRESS_ACQUIRE ||
+		 kind == REQUEST_ADDRESS_LEFT)
+		request.address.ip = ADDRESS;
+	else if (kind == REQUEST_REBUILD_ERROR)
+		request.rebuild_error.ends_order = flag;
+	else if (kind == REQUEST_STAND_DOWN)
+		request.stays = flag;
+	fill_registration(node, &of);
 	return node_request(node, &request, &resource->answer);
 }
 
@@ -91,21 +100,20 @@ agent_register(struct node *node, struct agent_facts *facts)
 {
 	struct resource *resource = &node->resource;
 	struct memory *memory = &resource->memory;
+	struct request_registration of = { .port = 0 };
 	struct request request = { .kind = REQUEST_REGISTER,
+		.registration = &of,
 		.database = DATABASE,
-		.flag =
-		    resource->action == ACTION_START || memory->score_withdrawn,
-		.action = memory->held,
-		.monitor_s = resource->monitor_s };
+		.registers = { .is_anew = resource->action == ACTION_START ||
+					  memory->score_withdrawn,
+		    .held = memory->held,
+		    .monitor_s = resource->monitor_s,
+		    .monitor = facts->monitor } };
 
-	fill_registration(node, &request.registration);
-	request.registration.wants_build = decide_repair_is_wanted(facts);
+	fill_registration(node, &of);
+	of.wants_build = decide_repair_is_wanted(facts);
 	if (facts->is_sick)
-		strcpy(
-		    request.registration.sick, "its start or its disk fails");
-	if (facts->monitor.interval_s != 0)
-		(void)request_extend(&request, REQUEST_TAG_MONITOR,
-		    &facts->monitor, sizeof(facts->monitor));
+		strcpy(of.sick, "its start or its disk fails");
 	facts->is_registered =
 	    node_request(node, &request, &resource->answer) &&
 	    resource->answer.kind == ANSWER_DONE;

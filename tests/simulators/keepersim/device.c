@@ -169,8 +169,8 @@ ask_keeper(struct node *node)
 	struct answer answer;
 
 	device->asked_at = 0;
-	request.vote = device->question.vote;
-	request.evidence = device->question.evidence;
+	request.vote.vote = device->question.vote;
+	request.vote.evidence = device->question.evidence;
 	result.ok =
 	    node_request(node, &request, &answer) && answer.kind == ANSWER_DONE;
 	result.qdevice = answer.qdevice;

@@ -40,9 +40,9 @@ faults_command(
 				   request->kind == REQUEST_SWITCHOVER_TRIAL;
 	const int64_t end = world.now + SWITCHOVER_WAIT_MS;
 
-	strcpy(request->database, DATABASE);
+	request->database = DATABASE;
 	if (is_switchover)
-		request->action = (uint32_t)world_between(1, INT32_MAX);
+		request->switchover.id = (uint32_t)world_between(1, INT32_MAX);
 	while (node_request(node, request, ret_answer)) {
 		if (!is_switchover || ret_answer->kind != ANSWER_WAITING ||
 		    world.now >= end || world.violation != NULL)
@@ -55,7 +55,8 @@ faults_command(
 bool
 faults_order_region(struct node *node, enum request_region action)
 {
-	struct request request = { .kind = REQUEST_REGION, .action = action };
+	struct request request = { .kind = REQUEST_REGION,
+		.region.action = action };
 	struct answer answer;
 	bool is_done = faults_command(node, &request, &answer);
 
@@ -68,11 +69,10 @@ bool
 faults_order_rebuild(struct node *node)
 {
 	struct request request = { .kind = REQUEST_TASK,
-		.action = REQUEST_TASK_REBUILD };
+		.task = { .kind = REQUEST_TASK_REBUILD, .node = node->name } };
 	struct answer answer;
 	bool is_done;
 
-	strcpy(request.node, node->name);
 	is_done = faults_command(node, &request, &answer);
 	world_trace(node, "gaussha rebuild: %s", answer.why.text);
 	return is_done;
@@ -84,11 +84,11 @@ faults_confirm_off(struct node *node, const struct node *lost)
 	struct request request = { .kind = REQUEST_OFF };
 	struct answer answer;
 
-	strcpy(request.node, lost->name);
+	request.off.node = lost->name;
 	if (node_request(node, &request, &answer) &&
 	    answer.kind == ANSWER_DONE) {
-		request.flag = true;
-		request.occasion = answer.occasion;
+		request.off.confirms = true;
+		request.off.occasion = answer.occasion;
 		(void)node_request(node, &request, &answer);
 	}
 	world_trace(node, "gaussha quorum confirm: %s", answer.why.text);

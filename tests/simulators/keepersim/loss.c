@@ -22,7 +22,7 @@ loss_force(struct node *node)
 	struct request request = { .kind = REQUEST_FORCE };
 	struct answer answer;
 
-	strcpy(request.node, node->name);
+	request.switchover.node = node->name;
 	if (!faults_command(node, &request, &answer))
 		return false;
 	node->forced_until = world.now + SWITCHOVER_FORCED_MS;

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "keeper/dispatch/request_handler.h"
+#include "protocol/requests.h"
 #include "tests/simulators/keepersim/world.h"
 
 #define UPTIME_MS  20000 /* when the services start */
@@ -272,9 +273,14 @@ static void
 answer_request(void *context)
 {
 	const struct exchange *exchange = context;
+	static struct request_frame frame;
+	struct request request;
 
+	if (!request_get(
+		&frame, request_put(exchange->request, &frame, NULL), &request))
+		abort();
 	request_handler_answer(
-	    &here->keeper, 0, exchange->request, exchange->answer, reply);
+	    &here->keeper, 0, &request, exchange->answer, reply);
 	reply[exchange->answer->ntext] = '\0';
 }
 

@@ -228,10 +228,9 @@ step_fencing(struct node *node)
 	struct resource *resource = &node->resource;
 	struct node *target = resource->target;
 	struct request request = { .kind = REQUEST_FENCE,
-		.action = REQUEST_FENCE_ACTION_REBOOT };
+		.fence = { target->name, REQUEST_FENCE_ACTION_REBOOT } };
 	struct answer answer;
 
-	strcpy(request.node, target->name);
 	if (node_request(node, &request, &answer) &&
 	    answer.kind == ANSWER_WAITING && resource->fences_until > world.now)
 		return;

@@ -411,7 +411,8 @@ story_soft_primary_without_keeper(void)
 static bool
 set_pause(bool is_paused)
 {
-	struct request request = { .kind = REQUEST_PAUSE, .flag = is_paused };
+	struct request request = { .kind = REQUEST_PAUSE,
+		.is_paused = is_paused };
 	struct answer answer;
 
 	return faults_command(standby, &request, &answer);

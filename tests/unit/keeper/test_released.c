@@ -14,6 +14,7 @@
 #include "keeper/services/sql/db_worker_main.h"
 #include "protocol/registry.h"
 #include "protocol/request.h"
+#include "protocol/requests.h"
 #include "tests/compat/samples.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
@@ -341,10 +342,9 @@ static const struct {
 	size_t now, first;
 } numbers[] = {
 #ifdef __LP64__
-	{ OFFSET(struct request, extension), 3528 },
-	{ OFFSET(struct request, registration), 72 },
-	{ OFFSET(struct request, deadline_ms), 2996 },
-	{ OFFSET(struct request, vote), 3280 },
+	{ OFFSET(struct request_frame, extension), 3528 },
+	{ OFFSET(struct request_frame, registration), 72 },
+	{ OFFSET(struct request_frame, arguments), 2996 },
 	{ SIZE(struct request_registration), 2924 },
 	{ OFFSET(struct request_registration, sick), 2336 },
 	{ OFFSET(struct request_registration, sync_least), 2852 },

@@ -12,6 +12,7 @@
 #include "cli/subcommand.h"
 #include "gauss/programs/server_start.h"
 #include "gauss/settings/conf_file.h"
+#include "protocol/keeper_calls.h"
 #include "tests/unit/keeper_says.h"
 #include "tests/unit/mocked/walk_run.h"
 
@@ -389,23 +390,20 @@ inquiry_status(
 }
 
 bool
-inquiry_make(enum request_kind kind, const char *database,
-    struct request *ret_request, struct why *why)
+keeper_close_ports(
+    const char *database, struct request_close rules, struct why *why)
 {
-	(void)database, (void)why;
-	ret_request->kind = kind;
-	return true;
+	(void)database;
+	why_set(why, "the keeper refuses");
+	return rules.nnodes == host->nnodes && set(&host->is_filtered, true);
 }
 
 bool
-inquiry_send(const struct request *request, struct why *why)
+keeper_release(const char *database, struct why *why)
 {
+	(void)database;
 	why_set(why, "the keeper refuses");
-	if (request->kind == REQUEST_CLOSE)
-		return request->registration.nnodes == host->nnodes &&
-		       set(&host->is_filtered, true);
-	return request->kind == REQUEST_RELEASE && !host->has_db &&
-	       set(&host->has_record, false);
+	return !host->has_db && set(&host->has_record, false);
 }
 
 bool

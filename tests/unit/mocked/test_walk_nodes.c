@@ -11,6 +11,7 @@
 #include "cpg/decide_device_votes.h"
 #include "gauss/files/small_file.h"
 #include "ocf/pacemaker.h"
+#include "protocol/keeper_calls.h"
 #include "tests/unit/keeper_says.h"
 #include "tests/unit/mocked/walk_run.h"
 
@@ -332,20 +333,11 @@ selection_open(
 }
 
 bool
-selection_request(const struct selection *selection, enum request_kind kind,
-    const char *node, struct request *ret_request, struct why *why)
+keeper_replace_peer(
+    const char *database, struct request_new_peer peer, struct why *why)
 {
-	(void)selection, (void)node, (void)why;
-	ret_request->kind = kind;
-	return true;
-}
-
-bool
-inquiry_send(const struct request *request, struct why *why)
-{
-	(void)why;
-	CHECK_EQ(request->kind, REQUEST_NEW_PEER);
-	CHECK_STR(request->address, "10.0.0.4");
+	(void)database, (void)why;
+	CHECK_STR(peer.to, "10.0.0.4");
 	host->third_peer = 4;
 	return true;
 }

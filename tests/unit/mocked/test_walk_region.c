@@ -6,6 +6,7 @@
 #include "cli/follow.h"
 #include "cli/subcommand.h"
 #include "ocf/pacemaker.h"
+#include "protocol/keeper_calls.h"
 #include "tests/unit/mocked/walk_run.h"
 
 #define BUILD_POLLS 100 /* more than --timeout allows */
@@ -48,18 +49,19 @@ inquiry_status(
 }
 
 bool
-inquiry_send(const struct request *request, struct why *why)
+keeper_order_region(
+    const char *database, struct request_region_order order, struct why *why)
 {
 	unsigned from = LEADS_AGAIN;
 
-	if (request->action != REQUEST_REGION_FOLLOW)
-		from =
-		    request->action == REQUEST_REGION_SWITCH ? LEADS : FOLLOWS;
+	(void)database;
+	if (order.action != REQUEST_REGION_FOLLOW)
+		from = order.action == REQUEST_REGION_SWITCH ? LEADS : FOLLOWS;
 	else if (host->stage >= REBUILDS)
 		return true;
 	if (host->stage != from)
 		return why_fail(why, "the keeper refuses it");
-	if (!request->flag) {
+	if (!order.only_asks) {
 		host->stage++;
 		host->nrequests++;
 	}

@@ -12,6 +12,7 @@
 #include "cli/follow.h"
 #include "cli/subcommand.h"
 #include "protocol/client.h"
+#include "protocol/keeper_calls.h"
 #include "tests/unit/mocked/walk_run.h"
 
 static const char *const ids[] = { "clock", "single_copy" };
@@ -52,11 +53,10 @@ inquiry_status(
 }
 
 bool
-inquiry_send(const struct request *request, struct why *why)
+keeper_drain(const char *database, struct request_drain drain, struct why *why)
 {
-	(void)why;
-	return request->kind != REQUEST_DRAIN ||
-	       set(&host->is_draining, request->deadline_ms > 0);
+	(void)database, (void)why;
+	return set(&host->is_draining, drain.for_ms > 0);
 }
 
 static enum answer_kind trial_kind = ANSWER_DONE;
@@ -64,18 +64,20 @@ static const char *veto = "";
 
 /* Like the keeper, it lets each new request for a switchover wait once. */
 bool
-inquiry_ask(
-    const struct request *request, struct answer *ret_answer, struct why *why)
+keeper_switchover(enum request_kind kind, const char *database,
+    struct request_switchover switchover, struct answer *ret_answer,
+    struct why *why)
 {
 	static bool has_waited;
 
 	*ret_answer = (struct answer){ .kind = ANSWER_WAITING };
-	has_waited = request->kind != REQUEST_FORCE && !has_waited;
-	CHECK_NE(request->action, 0);
+	has_waited = kind != REQUEST_FORCE && !has_waited;
+	(void)database;
+	CHECK_NE(switchover.id, 0);
 	if (has_waited)
 		return true;
 	why_set(&ret_answer->why, "%s", veto);
-	if (request->kind == REQUEST_SWITCHOVER_TRIAL) {
+	if (kind == REQUEST_SWITCHOVER_TRIAL) {
 		ret_answer->kind = trial_kind;
 		strcpy(ret_answer->around.primary, veto[0] == '\0' ? "n2" : "");
 		return true;
@@ -85,10 +87,9 @@ inquiry_ask(
 		return true;
 	if (!walk_point(why))
 		return false;
-	CHECK_EQ(request->kind,
-	    host->primary == 0 ? REQUEST_FORCE : REQUEST_SWITCHOVER);
+	CHECK_EQ(kind, host->primary == 0 ? REQUEST_FORCE : REQUEST_SWITCHOVER);
 	CHECK_EQ(host->is_draining, arguments.wait_s > 0);
-	CHECK_STR(request->node, "n2");
+	CHECK_STR(switchover.node, "n2");
 	host->primary = 2;
 	host->npromotions++;
 	host->is_draining = false;
@@ -125,10 +126,11 @@ client_ask(const struct request *request, struct moment deadline,
     struct answer *ret_answer, char *text, size_t size, struct why *why)
 {
 	(void)deadline, (void)text, (void)size, (void)why;
-	CHECK(IS_EQ(request->kind, REQUEST_OFF) && IS_STR(request->node, "n1"));
+	CHECK(IS_EQ(request->kind, REQUEST_OFF) &&
+	      IS_STR(request->off.node, "n1"));
 	*ret_answer = (struct answer){ .kind = host->is_active ? ANSWER_REFUSED
 							       : ANSWER_DONE };
-	host->is_confirmed |= request->flag;
+	host->is_confirmed |= request->off.confirms;
 	return CLIENT_ANSWERED;
 }
 

@@ -143,7 +143,8 @@ script_have_view(unsigned nodes)
 static bool
 requests_pause(struct node *node, bool is_paused)
 {
-	struct request request = { .kind = REQUEST_PAUSE, .flag = is_paused };
+	struct request request = { .kind = REQUEST_PAUSE,
+		.is_paused = is_paused };
 	const struct record *record;
 	struct answer answer;
 

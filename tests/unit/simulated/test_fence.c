@@ -19,7 +19,7 @@ request_fencing(struct node *node, const struct node *target)
 	struct request request = { .kind = REQUEST_FENCE };
 	struct answer answer;
 
-	TEXT_COPY(request.node, target->name);
+	request.fence.node = target->name;
 	CHECK(node_request(node, &request, &answer));
 	return answer;
 }

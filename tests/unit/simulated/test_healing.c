@@ -198,7 +198,7 @@ switch_over_beside_stalled_standby(void)
 
 	world_watch_log("has not connected to the new primary");
 	stalled->server.connects_at = NEVER;
-	strcpy(request.node, heir->name);
+	request.switchover.node = heir->name;
 	CHECK_STR(script_refusal(cast.primary, request), "");
 	CHECK(AWAIT(script_serves(heir)));
 	CHECK(STAYS(stalled->server.pid == pid, 20000));

@@ -90,7 +90,7 @@ take_over(void)
 {
 	unsigned second = ((1U << SIM_NODES_MAX) - 1) & ~cast.primary->cluster;
 	const struct request request = { .kind = REQUEST_REGION,
-		.action = REQUEST_REGION_SWITCH };
+		.region.action = REQUEST_REGION_SWITCH };
 
 	claim_for(cast.primary);
 	CHECK(AWAIT(script_refusal(cast.primary, request)[0] == '\0'));

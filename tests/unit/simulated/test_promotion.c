@@ -374,7 +374,7 @@ static struct node *
 overtake_running_primary(void)
 {
 	struct request ask = { .kind = REQUEST_GRANT_ASK,
-		.deadline_ms = SOON_MS };
+		.grant.deadline_ms = SOON_MS };
 	const struct server *primary = &cast.primary->server;
 	struct node *rival = cast.standbys[0], *standby = cast.standbys[1];
 	const struct promotion_run *run =

@@ -55,8 +55,8 @@ primaries(void)
 static const char *
 refusal(struct node *node, enum request_region action)
 {
-	return script_refusal(
-	    node, (struct request){ .kind = REQUEST_REGION, .action = action });
+	return script_refusal(node, (struct request){ .kind = REQUEST_REGION,
+					.region.action = action });
 }
 
 static void

@@ -102,7 +102,7 @@ leave_and_return(void)
 	world_pass(FALL_BEHIND_MS);
 	CHECK(!is_in_rule(slow) && is_in_rule(cast.standbys[1]));
 	CHECK_EQ(slow->resource.score, SCORE_REPLAYING);
-	strcpy(request.node, slow->name);
+	request.switchover.node = slow->name;
 	CHECK(strstr(script_refusal(slow, request), "too much WAL") != NULL);
 	node_power_off(cast.standbys[1], 15000);
 	CHECK(AWAIT(is_in_rule(slow) && script_serves(cast.primary)));

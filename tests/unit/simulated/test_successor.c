@@ -64,7 +64,7 @@ switch_beside_a_silent_stream(void)
 	cut->server.lags_until = NEVER;
 	CHECK(AWAIT(is_successor(other, cut)));
 	CHECK(cut->server.source != NULL);
-	TEXT_COPY(request.node, cut->name);
+	request.switchover.node = cut->name;
 	CHECK_HAS(script_refusal(cast.primary, request),
 	    "does not stream from the primary");
 	switch_to_any();
@@ -93,7 +93,7 @@ answer_to(enum request_kind kind, const char *to)
 	struct request request = { .kind = kind };
 	struct answer answer;
 
-	TEXT_COPY(request.node, to);
+	request.switchover.node = to;
 	(void)faults_command(cast.standbys[1], &request, &answer);
 	return answer;
 }

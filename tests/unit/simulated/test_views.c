@@ -51,7 +51,7 @@ static void
 cut_off_standby(void)
 {
 	struct node *lonely = cast.standbys[0];
-	struct request pause = { .kind = REQUEST_PAUSE, .flag = true };
+	struct request pause = { .kind = REQUEST_PAUSE, .is_paused = true };
 
 	lonely->side = 1;
 	CHECK(AWAIT(script_have_view(lonely->cluster & ~lonely->bit)));
@@ -75,7 +75,7 @@ static const char *
 build_veto(struct node *node)
 {
 	struct request request = { .kind = REQUEST_REGION,
-		.action = REQUEST_REGION_ROLE };
+		.region.action = REQUEST_REGION_ROLE };
 	static struct answer answer;
 
 	(void)faults_command(node, &request, &answer);

@@ -20,7 +20,7 @@ switch_over(void)
 
 	CHECK(cast.primary->watchdog.is_running);
 	CHECK(AWAIT(!heir->watchdog.is_running));
-	TEXT_COPY(request.node, heir->name);
+	request.switchover.node = heir->name;
 	CHECK(AWAIT(script_refusal(cast.primary, request)[0] == '\0'));
 	CHECK(AWAIT(script_serves(heir)) && heir->watchdog.is_running);
 	CHECK(AWAIT(!cast.primary->watchdog.is_running));

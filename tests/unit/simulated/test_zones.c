@@ -93,7 +93,7 @@ switch_over(struct node *node)
 {
 	struct request request = { .kind = REQUEST_SWITCHOVER };
 
-	strcpy(request.node, node->name);
+	request.switchover.node = node->name;
 	CHECK(AWAIT(
 	    script_serves(node) || script_refusal(node, request)[0] == '\0'));
 	CHECK(AWAIT(script_serves(node)));

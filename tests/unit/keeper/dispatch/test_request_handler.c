@@ -8,6 +8,7 @@
 #include "keeper/features/handover/drain_run.h"
 #include "keeper/services/database/database_list.h"
 #include "protocol/request.h"
+#include "protocol/requests.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 
@@ -22,17 +23,19 @@ static uid_t client;
 static void
 ask(enum request_kind kind, const char *database)
 {
-	static struct request request;
+	static const struct request_registration of = {
+		.datadir = "/nonexistent/data", .gausshome = "/nonexistent/home"
+	};
+	static struct request_frame frame;
+	struct request request = {
+		.kind = kind, .database = database, .registration = &of
+	};
 
-	memset(&request, 0, sizeof(request));
+	if (kind == REQUEST_GRANT_ASK)
+		request.grant.deadline_ms = 1000;
+	CHECK(
+	    request_get(&frame, request_put(&request, &frame, NULL), &request));
 	memset(&answer, 0, sizeof(answer));
-	request.kind = kind;
-	request.deadline_ms = 1000;
-	snprintf(request.database, sizeof(request.database), "%s", database);
-	snprintf(request.registration.datadir,
-	    sizeof(request.registration.datadir), "/nonexistent/data");
-	snprintf(request.registration.gausshome,
-	    sizeof(request.registration.gausshome), "/nonexistent/home");
 	request_handler_answer(&keeper, client, &request, &answer, text);
 }
 

@@ -53,7 +53,7 @@ ask(const char *address, struct moment now)
 	struct request request = { .kind = REQUEST_ADDRESS_CONFLICT };
 	struct answer answer = { .kind = ANSWER_DONE };
 
-	snprintf(request.address, sizeof(request.address), "%s", address);
+	request.address.ip = address;
 	address_conflict_ask(&keeper, &request, now, &answer);
 	return answer.kind;
 }

@@ -61,8 +61,8 @@ it_is_asked_about_and_then_said(void)
 	CHECK(IS_EQ(answer.kind, ANSWER_DONE) && IS_EQ(answer.heard_ms, 60100));
 	CHECK_EQ(answer.alone_ms, 60100 - 3200);
 	CHECK_EQ(count_confirmed(), 0);
-	request.flag = true;
-	request.occasion = answer.occasion;
+	request.off.confirms = true;
+	request.off.occasion = answer.occasion;
 	CHECK(ask(2));
 	CHECK(IS_EQ(count_confirmed(), 1) && IS_EQ(qdevice.off[0], 2));
 	CHECK_EQ(qdevice.occasion.epoch, 77);
@@ -74,8 +74,8 @@ static void
 what_was_said_ends_with_its_situation(void)
 {
 	begin(QDEVICE_OFF_MAY_BE_SAID);
-	request.flag = true;
-	request.occasion = qdevice_state.vote.occasion;
+	request.off.confirms = true;
+	request.off.occasion = qdevice_state.vote.occasion;
 	(void)ask(2);
 	CHECK_EQ(count_confirmed(), 1);
 	qdevice_state.vote.occasion.turn++;
