@@ -1,26 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "backup/backup_catalog.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "backup/backup_host.h"
 #include "backup/backup_tablespaces.h"
 #include "cli/cluster/cib.h"
 #include "cli/cluster/xml.h"
 #include "cli/tool.h"
 #include "gauss/files/small_file.h"
-#include "gauss/owner.h"
+#include "lib/run.h"
 #include "lib/text.h"
-#include "lib/why.h"
 
 #define CONTROL_MAX 16384
 #define VALUE_MAX   128
@@ -47,69 +45,66 @@ backup_place_of(
 	(void)backup_place_set_instance(ret_place, instance);
 }
 
-bool
+int
 backup_properties_query(const char *database, const char *node,
     struct backup_properties *ret_properties, struct why *why)
 {
-	char *const values[] = {
-		[BACKUP_PROPERTY_CONFIG] = ret_properties->config,
-		[BACKUP_PROPERTY_RESULT] = ret_properties->result,
-		[BACKUP_PROPERTY_STORAGE] = ret_properties->storage,
-		[BACKUP_PROPERTY_OPTIONS] = ret_properties->options,
-		[BACKUP_PROPERTY_PROVING] = ret_properties->proving,
-	};
-	char name[BACKUP_TEXT_MAX];
+	char values[BACKUP_PROPERTY_PROVING + 1][BACKUP_TEXT_MAX],
+	    name[BACKUP_TEXT_MAX];
+	struct backup_config *config = &ret_properties->config;
 	struct cib_answer answer;
 	xmlDoc *document = NULL;
 
+	*ret_properties = (struct backup_properties){ 0 };
 	if (cib_query("crm_config", moment_after(moment_now(), TOOL_MS),
 		&answer, why))
 		document = xml_read(answer.text, answer.size, why);
 	if (document == NULL) {
 		why_prefix(why, "Pacemaker's configuration cannot be read");
-		return false;
+		return -1;
 	}
-	for (unsigned i = 0; i < sizeof(values) / sizeof(values[0]); i++)
+	for (unsigned i = 0; i < G_N_ELEMENTS(values); i++)
 		if (!xml_find_pair(xmlDocGetRootElement(document),
 			"cluster_property_set",
 			backup_property_name(i, database, node, name),
 			values[i], BACKUP_TEXT_MAX))
 			values[i][0] = '\0';
 	xmlFreeDoc(document);
-	return true;
-}
-
-bool
-backup_properties_config(const struct backup_properties *properties,
-    struct backup_config *ret_config)
-{
-	bool is_valid = backup_config_parse(properties->config, ret_config);
-
-	backup_options_parse(properties->options, &ret_config->options);
-	return is_valid;
-}
-
-int
-backup_config_query(
-    const char *database, struct backup_config *ret_config, struct why *why)
-{
-	struct backup_properties properties = { 0 };
-	char name[BACKUP_TEXT_MAX];
-
-	if (!backup_properties_query(database, "", &properties, why))
-		return -1;
-	if (backup_properties_config(&properties, ret_config))
+	backup_result_parse(
+	    values[BACKUP_PROPERTY_RESULT], &ret_properties->result);
+	backup_proving_parse(
+	    values[BACKUP_PROPERTY_PROVING], &ret_properties->proving);
+	TEXT_COPY(ret_properties->storage, values[BACKUP_PROPERTY_STORAGE]);
+	if (backup_config_parse(values[BACKUP_PROPERTY_CONFIG], config)) {
+		backup_options_parse(
+		    values[BACKUP_PROPERTY_OPTIONS], &config->options);
 		return 1;
-	if (properties.config[0] == '\0')
-		why_set(why,
-		    "backups of %s are not set up: run gaussha backup setup DIRECTORY --keep 7",
-		    database);
-	else
+	}
+	ret_properties->is_invalid = values[BACKUP_PROPERTY_CONFIG][0] != '\0';
+	if (ret_properties->is_invalid)
 		why_set(why,
 		    "the cluster property %s is invalid: repeat gaussha backup setup",
 		    backup_property_name(
 			BACKUP_PROPERTY_CONFIG, database, "", name));
+	else
+		why_set(why,
+		    "backups of %s are not set up: run gaussha backup setup DIRECTORY --keep 7",
+		    database);
 	return 0;
+}
+
+bool
+backup_property_store(enum backup_property property, const char *database,
+    const char *node, const char *value, struct why *why)
+{
+	char name[BACKUP_TEXT_MAX];
+	const char *const argv[] = { "crm_attribute", "--type", "crm_config",
+		"--name", backup_property_name(property, database, node, name),
+		value[0] != '\0' ? "--update" : "--delete",
+		value[0] != '\0' ? value : NULL, NULL };
+	struct run tool;
+
+	return tool_run(argv, &tool, why);
 }
 
 /*
@@ -139,18 +134,17 @@ find_value(const char *text, const char *name, char ret_value[VALUE_MAX])
 
 /* Parses "2026-01-31 12:00:00+08".  Returns 0 for other formats. */
 static int64_t
-parse_time(const char *text)
+find_time(const char *text, const char *name)
 {
-	unsigned hours, minutes = 0;
+	char value[VALUE_MAX];
 	struct tm tm = { 0 };
-	const char *zone = strptime(text, "%Y-%m-%d %H:%M:%S", &tm);
-	int64_t offset;
+	long offset_s;
 
-	if (zone == NULL || (*zone != '+' && *zone != '-') ||
-	    sscanf(zone + 1, "%2u:%2u", &hours, &minutes) < 1)
+	if (strptime(find_value(text, name, value), "%Y-%m-%d %H:%M:%S%z",
+		&tm) == NULL)
 		return 0;
-	offset = (int64_t)hours * 3600 + (int64_t)minutes * 60;
-	return timegm(&tm) - (*zone == '+' ? offset : -offset);
+	offset_s = tm.tm_gmtoff;
+	return timegm(&tm) - offset_s;
 }
 
 static int64_t
@@ -205,17 +199,16 @@ backup_control_parse(
 	TEXT_COPY(backup->parent, find_value(text, "parent-backup-id", value));
 	TEXT_COPY(backup->status_text, find_value(text, "status", value));
 	backup->status = status_of(backup->status_text);
-	backup->end_s = parse_time(find_value(text, "end-time", value));
+	backup->end_s = find_time(text, "end-time");
 	/*
 	 * gs_probackup's recovery-time overlooks the commits of plain inserts
 	 * and updates. A recovery to that time could stop before the backup is
 	 * consistent, so use the backup's end time if that is later.
 	 */
-	backup->recovery_s =
-	    parse_time(find_value(text, "recovery-time", value));
+	backup->recovery_s = find_time(text, "recovery-time");
 	if (backup->recovery_s != 0 && backup->recovery_s < backup->end_s)
 		backup->recovery_s = backup->end_s;
-	backup->pinned_s = parse_time(find_value(text, "expire-time", value));
+	backup->pinned_s = find_time(text, "expire-time");
 	backup->start_lsn = lsn_of(find_value(text, "start-lsn", value));
 	backup->stop_lsn = lsn_of(find_value(text, "stop-lsn", value));
 	if (backup->status == BACKUP_GOOD &&
@@ -223,12 +216,8 @@ backup_control_parse(
 		backup->status = BACKUP_UNREADABLE;
 	(void)find_value(text, "note", value);
 	backup->is_mid_upgrade = strcmp(value, BACKUP_NOTE_UPGRADE) == 0;
-	if (strncmp(value, BACKUP_NOTE_RELEASE, strlen(BACKUP_NOTE_RELEASE)) ==
-	    0)
-		backup->release = (unsigned)strtoul(
-		    value + strlen(BACKUP_NOTE_RELEASE), NULL, 10);
-	(void)sscanf(value, BACKUP_NOTE_RELEASE "%*u" BACKUP_NOTE_ORIGIN "%39s",
-	    backup->origin);
+	(void)sscanf(value, BACKUP_NOTE_RELEASE "%9u" BACKUP_NOTE_ORIGIN "%39s",
+	    &backup->release, backup->origin);
 	term = strstr(value, BACKUP_NOTE_TERM);
 	if (backup->release != 0 && term != NULL)
 		backup->term =
@@ -272,20 +261,17 @@ backup_proof_write(const struct instance *owner,
     const struct backup_place *place, const char *id,
     const struct backup_proof *proof, struct why *why)
 {
-	char path[BACKUP_PATH_MAX + BACKUP_ID_MAX], text[2 * BACKUP_TEXT_MAX];
-	struct owner_euid saved;
-	int error = -EPERM;
+	g_autoptr(OwnerRights) rights = backup_as_owner(owner, NULL);
+	g_autofree char *path = g_build_filename(place->backups, id, NULL);
+	g_autofree char *text =
+	    g_strdup_printf("backup = %s\nresult = %s\ntime = %" PRId64
+			    "\nnode = %s\nfailure = %s\n",
+		id, proof->verdict == BACKUP_PROVEN ? "passed" : "failed",
+		proof->time_s, proof->node, proof->failure);
+	const int error =
+	    rights != NULL ? small_file_write(path, PROOF, text, strlen(text))
+			   : -EPERM;
 
-	snprintf(path, sizeof(path), "%s/%.8s", place->backups, id);
-	snprintf(text, sizeof(text),
-	    "backup = %.8s\nresult = %s\ntime = %" PRId64
-	    "\nnode = %s\nfailure = %s\n",
-	    id, proof->verdict == BACKUP_PROVEN ? "passed" : "failed",
-	    proof->time_s, proof->node, proof->failure);
-	if (owner_euid_switch(owner, &saved)) {
-		error = small_file_write(path, PROOF, text, strlen(text));
-		owner_euid_restore(&saved);
-	}
 	return error == 0 || why_fail(why, "%s/" PROOF " cannot be written: %s",
 				 path, strerror(-error));
 }
@@ -299,10 +285,9 @@ static void
 read_backup(const char *directory, const char *id, struct backup *ret_backup)
 {
 	static char text[CONTROL_MAX];
-	char path[BACKUP_PATH_MAX + BACKUP_ID_MAX];
+	g_autofree char *path = g_build_filename(directory, id, NULL);
 	ssize_t n;
 
-	snprintf(path, sizeof(path), "%s/%.8s", directory, id);
 	small_file_refresh(path);
 	n = small_file_read(path, "backup.control", text, sizeof(text));
 	backup_control_parse(id, n < 0 ? "" : text, ret_backup);
@@ -329,80 +314,47 @@ compare_backups(const void *a, const void *b)
 	       (one->start_s < other->start_s);
 }
 
-/* Reads the backups in the catalog's directory. Returns 0 or an errno. */
-static int
-list_backups(const char *path, struct backup_catalog *catalog)
-{
-	DIR *directory = opendir(path);
-	const struct dirent *entry;
-	int error;
-
-	if (directory == NULL)
-		return errno;
-	for (errno = 0; (entry = readdir(directory)) != NULL; errno = 0) {
-		struct backup *more;
-
-		if (!is_id(entry->d_name))
-			continue;
-		more = reallocarray(
-		    catalog->backups, catalog->n + 1, sizeof(*more));
-		if (more == NULL)
-			break;
-		catalog->backups = more;
-		read_backup(path, entry->d_name, &more[catalog->n++]);
-	}
-	error = errno;
-	closedir(directory);
-	if (catalog->n > 0)
-		qsort(catalog->backups, catalog->n, sizeof(struct backup),
-		    compare_backups);
-	return error;
-}
-
-static int
-read_catalog(const char *path, struct backup_catalog *catalog)
-{
-	static char text[CONTROL_MAX];
-	char value[VALUE_MAX];
-	ssize_t n =
-	    small_file_read(path, "pg_probackup.conf", text, sizeof(text));
-
-	if (n < 0)
-		return (int)-n;
-	catalog->system_identifier =
-	    strtoull(find_value(text, "system-identifier", value), NULL, 10);
-	return list_backups(path, catalog);
-}
-
 bool
 backup_catalog_read(const struct instance *owner,
     const struct backup_place *place, struct backup_catalog *ret_catalog,
     struct why *why)
 {
-	struct owner_euid saved;
-	int error;
+	g_autoptr(OwnerRights) rights = backup_as_owner(owner, why);
+	char text[CONTROL_MAX], value[VALUE_MAX];
+	g_auto(GStrv) names = NULL;
+	ssize_t n;
 
 	*ret_catalog = (struct backup_catalog){ 0 };
-	if (!owner_euid_switch(owner, &saved))
-		return why_fail(why, "cannot act as the database's owner: %s",
-		    strerror(errno));
-	error = read_catalog(place->backups, ret_catalog);
-	owner_euid_restore(&saved);
-	if (error == 0)
-		return true;
-	backup_catalog_done(ret_catalog);
-	if (error == ENOENT)
+	if (rights == NULL)
+		return false;
+	n = small_file_read(
+	    place->backups, "pg_probackup.conf", text, sizeof(text));
+	if (n >= 0 &&
+	    (names = backup_directory_names(NULL, place->backups)) == NULL)
+		n = -errno;
+	if (n == -ENOENT)
 		return why_fail(why,
 		    "%s has no backup catalog: is the storage mounted?",
 		    place->catalog);
-	return why_fail(
-	    why, "%s cannot be read: %s", place->backups, strerror(error));
+	if (names == NULL)
+		return why_fail(why, "%s cannot be read: %s", place->backups,
+		    strerror((int)-n));
+	ret_catalog->system_identifier =
+	    strtoull(find_value(text, "system-identifier", value), NULL, 10);
+	ret_catalog->backups = g_new(struct backup, g_strv_length(names) + 1);
+	for (char **name = names; *name != NULL; name++)
+		if (is_id(*name))
+			read_backup(place->backups, *name,
+			    &ret_catalog->backups[ret_catalog->n++]);
+	qsort(ret_catalog->backups, ret_catalog->n, sizeof(struct backup),
+	    compare_backups);
+	return true;
 }
 
 void
 backup_catalog_done(struct backup_catalog *catalog)
 {
-	free(catalog->backups);
+	g_free(catalog->backups);
 	*catalog = (struct backup_catalog){ 0 };
 }
 
@@ -419,18 +371,17 @@ backup_catalog_lock(const struct instance *owner,
 		.l_start = bytes[lock],
 		.l_len = 1,
 	};
-	char path[BACKUP_PATH_MAX + sizeof(BACKUP_LOCK_FILE)];
-	struct owner_euid saved;
+	g_autofree char *path =
+	    g_build_filename(place->backups, BACKUP_LOCK_FILE, NULL);
+	g_autoptr(OwnerRights) rights = backup_as_owner(owner, NULL);
 	int fd, error = 0;
 
-	snprintf(path, sizeof(path), "%s/" BACKUP_LOCK_FILE, place->backups);
-	if (!owner_euid_switch(owner, &saved))
+	if (rights == NULL)
 		return -errno;
 	fd = open(path, O_RDWR | O_CREAT | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC,
 	    S_IRUSR | S_IWUSR);
 	if (fd < 0 || fcntl(fd, F_OFD_SETLK, &range) != 0)
 		error = fd >= 0 && errno == EACCES ? EAGAIN : errno;
-	owner_euid_restore(&saved);
 	if (error != 0 && fd >= 0)
 		close(fd);
 	return error != 0 ? -error : fd;

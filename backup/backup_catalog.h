@@ -47,36 +47,26 @@ void backup_place_of(const char *directory, const char *instance,
 bool backup_place_set_instance(
     struct backup_place *place, const char *instance);
 
-/*
- * The values of the cluster properties in enum backup_property; "" for one that
- * is not set.
- */
+/* The cluster properties of enum backup_property, as parsed. */
 struct backup_properties {
-	char config[BACKUP_TEXT_MAX];
-	char result[BACKUP_TEXT_MAX];
-	/* Why the queried node cannot use the storage. */
+	struct backup_config config;
+	struct backup_result result;
+	struct backup_proving proving;
+	/* Why the queried node cannot use the storage, or "". */
 	char storage[BACKUP_TEXT_MAX];
-	char options[BACKUP_TEXT_MAX];
-	char proving[BACKUP_TEXT_MAX];
+	bool is_invalid; /* there is a configuration, but no valid one */
 };
 
-bool backup_properties_query(const char *database, const char *node,
+/*
+ * Returns 1, 0 if gaussha backup setup has stored no valid configuration, or -1
+ * if Pacemaker cannot be queried. Sets *why unless it returns 1.
+ */
+int backup_properties_query(const char *database, const char *node,
     struct backup_properties *ret_properties, struct why *why);
 
-/*
- * Parses the configuration and its options from the properties. Returns false
- * unless the configuration is valid. Pure.
- */
-bool backup_properties_config(const struct backup_properties *properties,
-    struct backup_config *ret_config);
-
-/*
- * Reads the configuration that gaussha backup setup has stored. Returns 1, 0 if
- * there is no valid one, or -1 if Pacemaker cannot be queried. Sets *why unless
- * it returns 1.
- */
-int backup_config_query(
-    const char *database, struct backup_config *ret_config, struct why *why);
+/* Sets a cluster property; "" deletes it. */
+bool backup_property_store(enum backup_property property, const char *database,
+    const char *node, const char *value, struct why *why);
 
 enum backup_status {
 	BACKUP_UNREADABLE, /* nothing is known but id and start_s */
@@ -134,25 +124,22 @@ struct backup {
 	/* The backup was made during an unfinished upgrade of openGauss. */
 	bool is_mid_upgrade;
 	/*
-	 * Identifies the history of the data that was backed up; see
-	 * backup_increment_origin().
+	 * Identifies the history of the data that was backed up: the server's
+	 * term, which each promotion increases, and the data's incarnation,
+	 * which each rebuild changes.
 	 */
 	char origin[BACKUP_ORIGIN_MAX];
 	uint64_t term; /* the server's, when the backup began */
 	bool lacks_tablespace;
 	struct backup_proof proof;
-	/*
-	 * The deletion of old backups that is now running has removed this
-	 * backup.
-	 */
-	bool is_discarded;
+	bool is_discarded; /* by the deletion that is now running */
 };
 
 #define BACKUP_NOTE_RELEASE "gaussha release "
 #define BACKUP_NOTE_UPGRADE "gaussha upgrade"
 /*
  * In the text of gs_probackup --note, this word follows the release number and
- * precedes the backup's origin (see backup_increment_origin()). Since 0.8.0.
+ * precedes the backup's origin. Since 0.8.0.
  */
 #define BACKUP_NOTE_ORIGIN " origin "
 /* This word and the term end the text. Since 0.9.0. */

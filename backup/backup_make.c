@@ -7,11 +7,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "backup/backup_increment.h"
-#include "backup/backup_mot.h"
+#include "backup/backup_host.h"
 #include "backup/backup_run.h"
 #include "backup/backup_tablespaces.h"
-#include "backup/decide_increment.h"
 #include "backup/probackup.h"
 #include "cli/driver.h"
 #include "cli/terminal/output.h"
@@ -19,16 +17,17 @@
 #include "gauss/files/backup_label.h"
 #include "gauss/files/mot_files.h"
 #include "gauss/files/small_file.h"
-#include "gauss/owner.h"
-#include "gauss/programs/owner_process.h"
-#include "gauss/sessions/session.h"
+#include "gauss/markers/incarnation.h"
 #include "lib/run.h"
-#include "lib/text.h"
-#include "lib/why.h"
 
 #define TABLESPACE_MAP "tablespace_map"
-#define NOTE_MAX       128
-#define QUERY_MS       10000
+#define NO_CHECKPOINT  UINT64_MAX
+/*
+ * How long the record of changed pages is kept. An incremental backup needs the
+ * changes since the last backup. If they are gone, it fails, and a full backup
+ * is made instead.
+ */
+#define CHANGES_KEPT_S (3 * 24 * 3600)
 /*
  * How long to wait for the server to end the session of a killed gs_probackup.
  */
@@ -39,6 +38,7 @@ struct backup_attempt {
 	const struct backup_storage *storage;
 	const struct backup_facts *facts;
 	const struct backup *base; /* NULL for a full backup */
+	uint64_t term;             /* of the server, or 0 */
 	char origin[BACKUP_ORIGIN_MAX];
 	struct probackup_report report;
 };
@@ -61,14 +61,6 @@ has_leftover(const struct instance *owner)
 	return st.st_size == 0 || decide_label_is_of_probackup(label.text);
 }
 
-static bool
-note_row(void *ret_has_row, const char *const columns[])
-{
-	(void)columns;
-	*(bool *)ret_has_row = true;
-	return true;
-}
-
 /*
  * Waits while a gs_probackup is connected, because the backup_label may belong
  * to a backup that an administrator is running.
@@ -76,16 +68,15 @@ note_row(void *ret_has_row, const char *const columns[])
 static struct driver_step
 await_no_probackup(void *session, struct why *why)
 {
-	bool is_connected = false;
+	g_autofree char *row = backup_session_value(session, BACKUP_QUERY_MS,
+	    "select 1 from pg_stat_activity where application_name = 'gs_probackup'",
+	    why);
 
-	if (!session_ask(session, moment_after(moment_now(), QUERY_MS),
-		"select 1 from pg_stat_activity where application_name = 'gs_probackup'",
-		1, note_row, &is_connected, why))
+	if (row == NULL)
 		return (struct driver_step){ .verdict = DRIVER_REFUSE };
-	return (struct driver_step){
-		.verdict = is_connected ? DRIVER_WAIT : DRIVER_DONE,
-		.timeout_ms = SESSION_END_MS,
-	};
+	return (struct driver_step){ .verdict = row[0] != '\0' ? DRIVER_WAIT
+							       : DRIVER_DONE,
+		.timeout_ms = SESSION_END_MS };
 }
 
 /*
@@ -97,111 +88,109 @@ await_no_probackup(void *session, struct why *why)
 static void
 end_abandoned_backup(const struct instance *owner)
 {
-	enum session_failure failure;
-	struct session *session;
+	g_autoptr(BackupSession) session =
+	    has_leftover(owner) ? backup_session_open(owner, NULL) : NULL;
 	struct why why;
 
-	if (!has_leftover(owner))
+	if (session == NULL ||
+	    !driver_await("waiting for another gs_probackup to disconnect",
+		await_no_probackup, session, &why) ||
+	    !has_leftover(owner))
 		return;
-	session = session_open(
-	    owner, moment_after(moment_now(), QUERY_MS), &failure, &why);
-	if (session != NULL &&
-	    driver_await("waiting for another gs_probackup to disconnect",
-		await_no_probackup, session, &why) &&
-	    has_leftover(owner)) {
-		(void)session_execute(session,
-		    moment_after(moment_now(), QUERY_MS),
-		    "select pg_stop_backup()", &why);
-		if (has_leftover(owner) &&
-		    owner_file_remove(owner, BACKUP_LABEL_FILE) == 0)
-			(void)owner_file_remove(owner, TABLESPACE_MAP);
-	}
-	session_close(session);
+	(void)session_execute(session,
+	    moment_after(moment_now(), BACKUP_QUERY_MS),
+	    "select pg_stop_backup()", &why);
+	if (has_leftover(owner) &&
+	    owner_file_remove(owner, BACKUP_LABEL_FILE) == 0)
+		(void)owner_file_remove(owner, TABLESPACE_MAP);
 }
 
-/*
- * Prints the captured end of gs_probackup's output, without its progress lines.
- */
+/* Prints the end of gs_probackup's output, without its progress lines. */
 static void
 print_output(const char *output)
 {
+	g_auto(GStrv) lines = g_strsplit_set(output, "\r\n", -1);
 	struct probackup_position position;
-	char line[WHY_MAX];
 
-	for (size_t n; *output != '\0'; output += n + (output[n] != '\0')) {
-		n = strcspn(output, "\r\n");
-		snprintf(line, sizeof(line), "%.*s", (int)n, output);
-		if (n > 0 && !probackup_position_parse(line, &position))
-			output_line_format(stderr, "%s", line);
-	}
+	for (char **line = lines; *line != NULL; line++)
+		if (**line != '\0' &&
+		    !probackup_position_parse(*line, &position))
+			output_line(stderr, *line);
 }
 
-/* Returns the server's term, or 0. */
-static uint64_t
-query_term(const struct instance *owner)
+/*
+ * Returns a new attempt. Its origin is "" if the server does not record changed
+ * pages, or if a part of it is unknown.
+ */
+static struct backup_attempt
+observe_server(
+    const struct backup_storage *storage, const struct backup_facts *facts)
 {
-	const struct moment deadline = moment_after(moment_now(), QUERY_MS);
-	enum session_failure failure;
-	struct session *session = session_open(owner, deadline, &failure, NULL);
+	g_autoptr(BackupSession) session =
+	    backup_session_open(&storage->owner, NULL);
+	const struct moment deadline =
+	    moment_after(moment_now(), BACKUP_QUERY_MS);
+	struct backup_attempt attempt = { .storage = storage, .facts = facts };
 	struct server_state state;
-	const bool ok =
-	    session != NULL && session_state(session, deadline, &state, NULL);
+	uint64_t incarnation;
+	char tracks[8];
 
-	session_close(session);
-	return ok ? state.term : 0;
+	if (session == NULL || !session_state(session, deadline, &state, NULL))
+		return attempt;
+	attempt.term = state.term;
+	if (facts->config.options.full_days > 1 && state.term != 0 &&
+	    (incarnation = incarnation_read(&storage->owner, facts->node)) !=
+		0 &&
+	    session_setting(session, deadline, "enable_cbm_tracking", tracks,
+		sizeof(tracks), NULL) &&
+	    strcmp(tracks, "on") == 0)
+		snprintf(attempt.origin, sizeof(attempt.origin),
+		    "%" PRIu64 "-%016" PRIx64, state.term, incarnation);
+	return attempt;
 }
 
-static void
-format_note(const struct backup_attempt *attempt, char ret_option[NOTE_MAX])
+static char *
+format_note(const struct backup_attempt *attempt)
 {
 	if (upgrade_state_is_open(attempt->facts->upgrade))
-		snprintf(ret_option, NOTE_MAX, "--note=" BACKUP_NOTE_UPGRADE);
-	else
-		snprintf(ret_option, NOTE_MAX,
-		    "--note=" BACKUP_NOTE_RELEASE "%u%s%s" BACKUP_NOTE_TERM
-		    "%" PRIu64,
-		    attempt->facts->release,
-		    attempt->origin[0] != '\0' ? BACKUP_NOTE_ORIGIN : "",
-		    attempt->origin, query_term(&attempt->storage->owner));
+		return g_strdup("--note=" BACKUP_NOTE_UPGRADE);
+	return g_strdup_printf("--note=" BACKUP_NOTE_RELEASE
+			       "%u%s%s" BACKUP_NOTE_TERM "%" PRIu64,
+	    attempt->facts->release,
+	    attempt->origin[0] != '\0' ? BACKUP_NOTE_ORIGIN : "",
+	    attempt->origin, attempt->term);
 }
 
+/*
+ * The default --rw-timeout of 120 s is too short for the checkpoint that starts
+ * a backup. --archive-timeout is not raised, because the backup of an idle
+ * standby waits for a fifth of it.
+ */
 static bool
 run_probackup(struct backup_attempt *attempt, struct why *why)
 {
 	const struct backup_storage *storage = attempt->storage;
 	struct probackup_report *report = &attempt->report;
-	char program[OWNER_RUN_PROGRAM_MAX], port[16], note[NOTE_MAX];
-	char timeout[32];
-	char threads[PROBACKUP_OPTION_MAX],
-	    externals[BACKUP_EXTERNAL_OPTION_MAX];
+	g_autofree char *port = g_strdup_printf("%u", storage->owner.port);
+	g_autofree char *timeout =
+	    g_strdup_printf("--rw-timeout=%d", (int)(BACKUP_RUN_MS / 1000));
+	g_autofree char *externals =
+	    backup_tablespaces_option(&storage->owner, why);
+	g_autofree char *note = format_note(attempt);
 	const char *argv[] = { "gs_probackup", "backup", "-B",
 		storage->place.catalog, "--instance", storage->place.instance,
 		"-b", attempt->base != NULL ? "PTRACK" : "FULL", "-D",
 		storage->owner.datadir, "-h", storage->owner.socket_dir, "-p",
 		port, "-d", "postgres", "-w", "--compress", "--progress",
-		probackup_threads_option(threads), timeout, externals, note,
-		NULL };
-	static struct run tool;
+		probackup_threads_option(), timeout, externals, note, NULL };
+	struct run tool;
 	bool ok;
 
-	if (!backup_tablespaces_option(&storage->owner, externals, why))
+	if (externals == NULL)
 		return false;
-	snprintf(port, sizeof(port), "%u", storage->owner.port);
-	/*
-	 * The default of 120 s is too short for the checkpoint that starts a
-	 * backup. --archive-timeout is not raised, because the backup of an
-	 * idle standby waits for a fifth of it.
-	 */
-	snprintf(timeout, sizeof(timeout), "--rw-timeout=%d",
-	    (int)(BACKUP_RUN_MS / 1000));
-	format_note(attempt, note);
-	owner_run_prepare(&storage->owner, argv,
-	    moment_after(moment_now(), BACKUP_RUN_MS), program, &tool);
-	tool.keeps_end = true;
-	tool.on_line = probackup_read_line;
-	tool.context = report;
 	progress_begin_logged("waiting for gs_probackup to make the backup");
-	ok = run(&tool, why);
+	ok = probackup_run(
+	    &storage->owner, argv, BACKUP_RUN_MS, &tool, report, why);
 	progress_end();
 	if (ok)
 		return true;
@@ -238,14 +227,63 @@ mark_as_failed(const char *directory)
 }
 
 /*
- * Checks that the new backup has all tablespaces and MOT tables. A tablespace
- * may have been created after gs_probackup's options were chosen.
+ * Returns true if the backup has all files of MOT's checkpoint with this id. An
+ * empty file in the backup shows that the original vanished during the copy,
+ * because gs_probackup stores nothing for a file that really is empty. ID.map
+ * must exist, because MOT writes it after the tables.
+ */
+static bool
+has_checkpoint(const char *directory, uint64_t id)
+{
+	g_autofree char *path =
+	    g_strdup_printf("%s/database/chkpt_%" PRIu64, directory, id);
+	g_autofree char *map = g_strdup_printf("%" PRIu64 ".map", id);
+	g_auto(GStrv) names = backup_directory_names(NULL, path);
+
+	if (names == NULL || !g_strv_contains((const char *const *)names, map))
+		return false;
+	for (char **name = names; *name != NULL; name++) {
+		g_autofree char *file = g_build_filename(path, *name, NULL);
+		struct stat st;
+
+		if (stat(file, &st) != 0 ||
+		    (S_ISREG(st.st_mode) && st.st_size == 0))
+			return false;
+	}
+	return true;
+}
+
+/*
+ * Each checkpoint replaces the files of the memory-optimized tables (MOT).
+ * gs_probackup lists the files once, skips those that vanish, and still reports
+ * the backup as valid.
+ */
+static bool
+has_mot_tables(const char *directory, struct why *why)
+{
+	char head[sizeof(uint64_t) + 1];
+	const ssize_t n = small_file_read_head(
+	    directory, "database/mot.ctrl", head, sizeof(head));
+	uint64_t id = NO_CHECKPOINT;
+
+	if (n < 0 && n != -ENOENT)
+		return why_fail(why,
+		    "%.300s/database/mot.ctrl cannot be read: %s", directory,
+		    strerror((int)-n));
+	if (n == sizeof(id))
+		memcpy(&id, head, sizeof(id));
+	return id == NO_CHECKPOINT || has_checkpoint(directory, id) ||
+	       why_fail(why,
+		   "a checkpoint has replaced the files of the MOT tables while they were copied: raise checkpoint_timeout above the duration of a backup");
+}
+
+/* A tablespace may have been created after gs_probackup's options were chosen.
  */
 static bool
 has_all_tables(const char *directory, struct why *why)
 {
 	if (!backup_tablespaces_lacks_any(directory, why))
-		return backup_mot_is_whole(directory, why);
+		return has_mot_tables(directory, why);
 	why_prefix(why, "the new backup is not usable");
 	return false;
 }
@@ -253,13 +291,10 @@ has_all_tables(const char *directory, struct why *why)
 static bool
 is_on_its_base(const struct backup_attempt *attempt, struct why *why)
 {
-	char origin[BACKUP_ORIGIN_MAX];
+	const struct backup_attempt now =
+	    observe_server(attempt->storage, attempt->facts);
 
-	if (attempt->base == NULL)
-		return true;
-	backup_increment_origin(
-	    &attempt->storage->owner, attempt->facts->node, origin);
-	return (strcmp(origin, attempt->origin) == 0 &&
+	return (strcmp(now.origin, attempt->origin) == 0 &&
 		   strcmp(attempt->report.parent, attempt->base->id) == 0) ||
 	       why_fail(why,
 		   "a promotion or another backup has come between the increment and its base");
@@ -269,20 +304,18 @@ static bool
 verify(const struct backup_attempt *attempt, struct why *why)
 {
 	const struct backup_storage *storage = attempt->storage;
-	char directory[BACKUP_PATH_MAX + PROBACKUP_ID_MAX];
-	struct owner_euid saved;
-	bool ok = is_on_its_base(attempt, why);
+	const bool has_base =
+	    attempt->base == NULL || is_on_its_base(attempt, why);
+	g_autofree char *directory =
+	    g_build_filename(storage->place.backups, attempt->report.id, NULL);
+	g_autoptr(OwnerRights) rights = backup_as_owner(&storage->owner, why);
 
-	snprintf(directory, sizeof(directory), "%s/%s", storage->place.backups,
-	    attempt->report.id);
-	if (!owner_euid_switch(&storage->owner, &saved))
-		return why_fail(why, "cannot act as the database's owner: %s",
-		    strerror(errno));
-	ok = ok && has_all_tables(directory, why);
-	if (!ok)
-		mark_as_failed(directory);
-	owner_euid_restore(&saved);
-	return ok;
+	if (rights == NULL)
+		return false;
+	if (has_base && has_all_tables(directory, why))
+		return true;
+	mark_as_failed(directory);
+	return false;
 }
 
 static bool
@@ -301,13 +334,12 @@ bool
 backup_make(const struct backup_storage *storage,
     const struct backup_facts *facts, struct why *why)
 {
-	struct backup_attempt attempt = { .storage = storage, .facts = facts };
+	struct backup_attempt attempt = observe_server(storage, facts);
 
 	if (!mot_files_are_supported(&storage->owner, why))
 		return false;
 	if (facts->config.options.full_days <= 1)
 		return try_backup(&attempt, why);
-	backup_increment_origin(&storage->owner, facts->node, attempt.origin);
 	attempt.base = decide_increment_base(facts, attempt.origin, why);
 	if (attempt.base != NULL) {
 		if (try_backup(&attempt, why))
@@ -321,7 +353,45 @@ backup_make(const struct backup_storage *storage,
 		driver_io.sleep(1000);
 	}
 	output_line_format(stdout, "Making a full backup: %s", why->text);
-	attempt = (struct backup_attempt){ .storage = storage, .facts = facts };
-	backup_increment_origin(&storage->owner, facts->node, attempt.origin);
+	attempt = observe_server(storage, facts);
 	return try_backup(&attempt, why);
+}
+
+/*
+ * Returns the highest WAL position at which a file in pg_cbm that is older than
+ * CHANGES_KEPT_S ends, or 0. The files are named pg_xlog_NUMBER_START_END.cbm,
+ * and END is 0 while the server appends.
+ */
+static uint64_t
+find_old_end(const struct instance *owner, int64_t now_s)
+{
+	g_autofree char *path =
+	    g_build_filename(owner->datadir, "pg_cbm", NULL);
+	g_auto(GStrv) names = backup_directory_names(owner, path);
+	uint64_t end, last = 0;
+
+	for (char **name = names; name != NULL && *name != NULL; name++) {
+		g_autofree char *file = g_build_filename(path, *name, NULL);
+		struct stat st;
+
+		if (sscanf(*name, "pg_xlog_%*[0-9]_%*16[0-9A-F]_%16" SCNx64,
+			&end) == 1 &&
+		    end > last && owner_file_stat(owner, file, &st) == 0 &&
+		    st.st_mtime < now_s - CHANGES_KEPT_S)
+			last = end;
+	}
+	return last;
+}
+
+void
+backup_trim_changes(const struct instance *owner, int64_t now_s)
+{
+	const uint64_t end = find_old_end(owner, now_s);
+	g_autoptr(BackupSession) session =
+	    end != 0 ? backup_session_open(owner, NULL) : NULL;
+	g_autofree char *sql =
+	    g_strdup_printf("select pg_cbm_recycle_file('%X/%X')",
+		(unsigned)(end >> 32), (unsigned)end);
+
+	g_free(backup_session_value(session, BACKUP_QUERY_MS, sql, NULL));
 }

@@ -6,9 +6,11 @@
 #define BACKUP_MAKE_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct backup_facts;
 struct backup_storage;
+struct instance;
 struct why;
 
 /*
@@ -19,5 +21,12 @@ struct why;
  */
 bool backup_make(const struct backup_storage *storage,
     const struct backup_facts *facts, struct why *why);
+
+/*
+ * For incremental backups each server records its changed pages in pg_cbm, and
+ * never deletes those files by itself. This makes it delete the old ones. A
+ * failure is ignored, because the next call deletes them.
+ */
+void backup_trim_changes(const struct instance *owner, int64_t now_s);
 
 #endif

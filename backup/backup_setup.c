@@ -9,20 +9,17 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "backup/backup_increment.h"
+#include "backup/backup_coordinator.h"
+#include "backup/backup_host.h"
+#include "backup/backup_nodes.h"
 #include "backup/backup_owner.h"
-#include "backup/backup_timer.h"
 #include "cli/cluster/cib.h"
 #include "cli/remote/remote.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/progress.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/mot_files.h"
-#include "gauss/owner.h"
-#include "gauss/sessions/session.h"
-#include "gauss/wal/wal_files.h"
 #include "lib/run.h"
-#include "lib/text.h"
 
 #define DEFAULT_MINUTE (2 * 60)
 /*
@@ -52,9 +49,9 @@ struct part_arguments {
 
 struct part_data {
 	bool has_data, archives, has_dest, has_cron;
-	int64_t zone_s; /* local time minus UTC */
-	/* The following members were added in GaussHA 0.8.0. */
-	bool knows_timeout, bars_backups;
+	int64_t zone_s;     /* local time minus UTC */
+	bool knows_timeout; /* always; GaussHA 0.8.0 tests it */
+	bool bars_backups;
 	int64_t timeout_s;
 };
 
@@ -121,40 +118,23 @@ suits_proofs(const struct instance *owner, const char *path, struct why *why)
 }
 
 struct storage_proof {
-	const struct backup_storage *storage;
-	char file[WAL_ARCHIVE_NAME_MAX];
+	const struct instance *owner;
+	const char *path;
 };
-
-static bool
-note_file(void *context, const char *const columns[])
-{
-	struct storage_proof *proof = context;
-
-	if (columns[0] == NULL)
-		return false;
-	TEXT_COPY(proof->file, columns[0]);
-	return strlen(columns[0]) == WAL_ARCHIVE_NAME_MAX - 1;
-}
 
 static struct driver_step
 look_for_file(void *context, struct why *why)
 {
 	const struct storage_proof *proof = context;
-	char path[BACKUP_PATH_MAX + WAL_ARCHIVE_NAME_MAX];
-	struct stat st;
 
-	snprintf(path, sizeof(path), "%s/%s", proof->storage->place.archive,
-	    proof->file);
 	why_set(why,
 	    "the primary has not archived %s: its server's log has the reason",
-	    path);
-	return (struct driver_step){
-		.verdict =
-		    owner_file_stat(&proof->storage->owner, path, &st) == 0
-			? DRIVER_DONE
-			: DRIVER_WAIT,
-		.timeout_ms = ARCHIVE_MS,
-	};
+	    proof->path);
+	return (struct driver_step){ .verdict = owner_file_exists(
+						    proof->owner, proof->path)
+						    ? DRIVER_DONE
+						    : DRIVER_WAIT,
+		.timeout_ms = ARCHIVE_MS };
 }
 
 /*
@@ -165,26 +145,26 @@ look_for_file(void *context, struct why *why)
 static bool
 prove(const struct backup_storage *storage, struct why *why)
 {
-	struct moment deadline = moment_after(moment_now(), QUERY_MS);
-	struct storage_proof proof = { .storage = storage };
+	const struct moment deadline = moment_after(moment_now(), QUERY_MS);
 	enum session_failure failure;
-	struct session *session =
+	g_autoptr(BackupSession) session =
 	    session_open(&storage->owner, deadline, &failure, why);
-	bool ok;
+	g_autofree char *file = NULL, *path = NULL;
 
 	if (session == NULL)
 		return failure == SESSION_REFUSED;
-	ok =
-	    session_execute(session, deadline,
+	if (!session_execute(session, deadline,
 		"select pg_create_restore_point('gaussha backup setup') where not pg_is_in_recovery()",
-		why) &&
-	    session_ask(session, deadline,
-		"select pg_xlogfile_name(pg_switch_xlog()) where not pg_is_in_recovery()",
-		1, note_file, &proof, why);
-	session_close(session);
-	return ok &&
-	       (proof.file[0] == '\0' || driver_await("waiting for the archive",
-					     look_for_file, &proof, why));
+		why))
+		return false;
+	file = backup_session_value(session, QUERY_MS,
+	    "select pg_xlogfile_name(pg_switch_xlog()) where not pg_is_in_recovery()",
+	    why);
+	if (file == NULL || file[0] == '\0')
+		return file != NULL;
+	path = g_build_filename(storage->place.archive, file, NULL);
+	return driver_await("waiting for the archive", look_for_file,
+	    &(struct storage_proof){ &storage->owner, path }, why);
 }
 
 static bool
@@ -196,7 +176,7 @@ serve(const void *context, struct json *data, struct why *why)
 	static struct cib cib;
 
 	if (strcmp(arguments->verb, "schedule") == 0)
-		return backup_timer_start(why);
+		return backup_timer_control("start", why);
 	resource = cib_query_database(arguments->database, &cib, why);
 	if (resource == NULL || !cib_database_has_run(resource))
 		return resource != NULL;
@@ -227,52 +207,27 @@ const struct envelope_command backup_setup_part = {
 
 /* The part of gaussha backup setup that runs where the command was typed. */
 
-static struct remote_nodes nodes;
-
-static struct remote_node *
-node_at(unsigned i)
-{
-	return i < nodes.n ? &nodes.others[i] : &nodes.self;
-}
-
-static bool
-list_nodes(struct why *why)
-{
-	static struct settings corosync;
-
-	if (nodes.self.name[0] != '\0')
-		return true;
-	if (!settings_read(&corosync))
-		return why_fail(why, "corosync.conf cannot be read");
-	remote_list(&corosync, &nodes);
-	return true;
-}
-
 /*
- * Runs a step on all nodes in parallel. An offline node does not count as a
- * failure.
+ * Runs a step on all nodes, and returns them, or NULL if one has failed. An
+ * offline node does not count as a failure.
  */
-static bool
+static struct remote_node *const *
 ask_all(const struct backup_setup *setup, const char *verb, const char *path,
     struct why *why)
 {
-	const struct part_arguments arguments = { verb, setup->run.database,
-		path, setup->wanted.options.proof_directory };
-	bool ok = true;
+	struct remote_node *const *nodes =
+	    backup_nodes_ask_all(&backup_setup_part,
+		&(struct part_arguments){ verb, setup->run.database, path,
+		    setup->wanted.options.proof_directory });
 
-	if (!list_nodes(why))
-		return false;
-	for (unsigned i = 0; i <= nodes.n; i++)
-		remote_send(node_at(i), &backup_setup_part, &arguments);
-	for (unsigned i = 0; i <= nodes.n; i++) {
-		struct remote_node *node = node_at(i);
-
-		if (!remote_receive(node) && node->state != REMOTE_OFFLINE &&
-		    ok)
-			ok = why_fail(
-			    why, "%s: %.400s", node->name, node->why.text);
-	}
-	return ok;
+	for (size_t i = 0; nodes[i] != NULL; i++)
+		if (nodes[i]->data == NULL &&
+		    nodes[i]->state != REMOTE_OFFLINE) {
+			why_set(why, "%s: %.400s", nodes[i]->name,
+			    nodes[i]->why.text);
+			return NULL;
+		}
+	return nodes;
 }
 
 /*
@@ -294,37 +249,33 @@ wanted_timeout_s(const struct backup_setup *setup)
 static bool
 observe_nodes(struct backup_setup *setup, struct why *why)
 {
-	setup->all_archive = setup->all_in_time = true;
-	setup->barred[0] = '\0';
-	setup->any_has_dest = false;
-	setup->silent[0] = setup->other_zone[0] = setup->with_cron[0] = '\0';
-	if (!ask_all(setup, "show", setup->wanted.directory, why))
-		return false;
-	for (unsigned i = 0; i <= nodes.n; i++) {
-		const struct remote_node *node = node_at(i);
-		const struct part_data *data = node->data;
+	struct remote_node *const *nodes =
+	    ask_all(setup, "show", setup->wanted.directory, why);
 
-		if (node->state == REMOTE_OFFLINE)
-			snprintf(setup->silent, BACKUP_NAME_MAX, "%.63s",
-			    node->name);
-		if (node->state != REMOTE_DONE || !data->has_data)
+	setup->all_archive = setup->all_in_time = true;
+	setup->any_has_dest = false;
+	setup->silent[0] = setup->other_zone[0] = '\0';
+	setup->with_cron[0] = setup->barred[0] = '\0';
+	for (size_t i = 0; nodes != NULL && nodes[i] != NULL; i++) {
+		const struct part_data *data = nodes[i]->data;
+		const char *name = nodes[i]->name;
+
+		if (data == NULL)
+			g_strlcpy(setup->silent, name, BACKUP_NAME_MAX);
+		if (data == NULL || !data->has_data)
 			continue;
 		setup->all_archive &= data->archives;
 		setup->any_has_dest |= data->has_dest;
 		setup->all_in_time &=
-		    !data->knows_timeout ||
 		    data->timeout_s == wanted_timeout_s(setup);
 		if (data->bars_backups)
-			snprintf(setup->barred, BACKUP_NAME_MAX, "%.63s",
-			    node->name);
+			g_strlcpy(setup->barred, name, BACKUP_NAME_MAX);
 		if (data->zone_s != zone_s())
-			snprintf(setup->other_zone, BACKUP_NAME_MAX, "%.63s",
-			    node->name);
+			g_strlcpy(setup->other_zone, name, BACKUP_NAME_MAX);
 		if (data->has_cron)
-			snprintf(setup->with_cron, BACKUP_NAME_MAX, "%.63s",
-			    node->name);
+			g_strlcpy(setup->with_cron, name, BACKUP_NAME_MAX);
 	}
-	return true;
+	return nodes != NULL;
 }
 
 static bool
@@ -402,6 +353,7 @@ observe(void *state, struct why *why)
 {
 	struct backup_setup *setup = state;
 	struct backup_config *config = &setup->run.facts.config;
+	struct backup_properties stored;
 	int found;
 
 	if (!backup_run_observe_node(&setup->run, why) ||
@@ -409,7 +361,8 @@ observe(void *state, struct why *why)
 		setup->wanted.directory, BACKUP_STORAGE_MS, why) ||
 	    !check_directory(setup->wanted.directory, why))
 		return false;
-	found = backup_config_query(setup->run.database, config, why);
+	found = backup_properties_query(setup->run.database, "", &stored, why);
+	*config = stored.config;
 	if (found < 0)
 		return false;
 	if (found == 0)
@@ -544,7 +497,7 @@ try_everywhere(
 	if (!backup_trial_begin(owner, directory, trial, why))
 		return false;
 	progress_begin("trying the directory on all nodes");
-	ok = ask_all(setup, "try", trial, why);
+	ok = ask_all(setup, "try", trial, why) != NULL;
 	progress_end();
 	backup_trial_end(owner, trial);
 	return ok;
@@ -636,43 +589,87 @@ describe(void *state, const struct driver_attempt *attempt,
 }
 
 static bool
-store(const struct backup_setup *setup, const struct backup_config *config,
-    struct why *why)
+store(const char *database, const struct backup_config *config, struct why *why)
 {
-	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
+	char options[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
 
-	backup_options_format(&config->options, value);
-	if (!backup_run_store(backup_property_name(BACKUP_PROPERTY_OPTIONS,
-				  setup->run.database, "", name),
-		value, why))
-		return false;
+	backup_options_format(&config->options, options);
 	backup_config_format(config, value);
-	return backup_run_store(backup_property_name(BACKUP_PROPERTY_CONFIG,
-				    setup->run.database, "", name),
-	    value, why);
+	return backup_property_store(
+		   BACKUP_PROPERTY_OPTIONS, database, "", options, why) &&
+	       backup_property_store(
+		   BACKUP_PROPERTY_CONFIG, database, "", value, why);
+}
+
+/* Runs gaussha set with up to four settings, and ends the caller's progress. */
+static bool
+set_everywhere(
+    const char *database, const char *const settings[4], struct why *why)
+{
+	const char *const argv[] = { "gaussha", "set", "--apply", "--yes",
+		"--db", database, settings[0], settings[1], settings[2],
+		settings[3], NULL };
+	struct run tool = { .argv = argv,
+		.deadline = moment_after(moment_now(), SET_MS) };
+	const bool ok = run(&tool, why);
+
+	progress_end();
+	return ok;
 }
 
 static bool
 turn_archive_on(const struct backup_setup *setup, struct why *why)
 {
-	char command[BACKUP_COMMAND_MAX], setting[BACKUP_COMMAND_MAX + 32];
-	char timeout[48];
-	const char *const argv[] = { "gaussha", "set", "--apply", "--yes",
-		"--db", setup->run.database, setting, "archive_mode=on",
-		timeout, setup->any_has_dest ? "archive_dest=''" : NULL, NULL };
-	static struct run tool;
-	bool ok;
+	g_autofree char *timeout = g_strdup_printf(
+	    "archive_timeout=%" PRId64, wanted_timeout_s(setup));
+	char command[BACKUP_COMMAND_MAX + 32] = "archive_command=";
 
-	backup_storage_archive_command(&setup->run.storage, command);
-	snprintf(setting, sizeof(setting), "archive_command=%s", command);
-	snprintf(timeout, sizeof(timeout), "archive_timeout=%" PRId64,
-	    wanted_timeout_s(setup));
-	tool = (struct run){ .argv = argv,
-		.deadline = moment_after(moment_now(), SET_MS) };
+	backup_storage_archive_command(
+	    &setup->run.storage, command + strlen(command));
 	progress_begin_logged("turning the archive on");
-	ok = run(&tool, why);
-	progress_end();
-	return ok;
+	return set_everywhere(setup->run.database,
+	    (const char *[4]){ command, "archive_mode=on", timeout,
+		setup->any_has_dest ? "archive_dest=''" : NULL },
+	    why);
+}
+
+static bool
+has_increments(const struct backup_config *config)
+{
+	return !config->is_off && config->options.full_days > 1;
+}
+
+/*
+ * Lets the servers record their changed pages if the wanted configuration has
+ * incremental backups. Turns that off only if the former one had them.
+ */
+static bool
+track_changes(const char *database, const struct backup_config *former,
+    const struct backup_config *wanted, struct why *why)
+{
+	if (has_increments(wanted) ? has_increments(former)
+				   : former->options.full_days <= 1)
+		return true;
+	progress_begin_logged("setting enable_cbm_tracking");
+	return set_everywhere(database,
+	    (const char *[4]){ has_increments(wanted)
+				   ? "enable_cbm_tracking=on"
+				   : "enable_cbm_tracking=off" },
+	    why);
+}
+
+bool
+backup_setup_turn_off(
+    const char *database, struct backup_config *ret_config, struct why *why)
+{
+	struct backup_properties former;
+
+	if (backup_properties_query(database, "", &former, why) <= 0)
+		return false;
+	*ret_config = former.config;
+	ret_config->is_off = true;
+	return store(database, ret_config, why) &&
+	       track_changes(database, &former.config, ret_config, why);
 }
 
 static bool
@@ -681,7 +678,7 @@ prove_archive(const struct backup_setup *setup, struct why *why)
 	bool ok;
 
 	progress_begin_logged("waiting for the primary to archive a WAL file");
-	ok = ask_all(setup, "prove", setup->wanted.directory, why);
+	ok = ask_all(setup, "prove", setup->wanted.directory, why) != NULL;
 	progress_end();
 	return ok;
 }
@@ -718,7 +715,7 @@ act(void *state, const struct driver_step *step, struct why *why)
 		return backup_storage_prepare(&setup->run.storage, why);
 	case BACKUP_SETUP_SUSPEND:
 		config.is_off = true;
-		return store(setup, &config, why);
+		return store(setup->run.database, &config, why);
 	case BACKUP_SETUP_ARCHIVE:
 		return turn_archive_on(setup, why);
 	case BACKUP_SETUP_PROVE:
@@ -726,11 +723,11 @@ act(void *state, const struct driver_step *step, struct why *why)
 	case BACKUP_SETUP_STORE:
 		setup->wanted.since_s =
 		    config.is_off ? time(NULL) : config.since_s;
-		return backup_increment_configure(
+		return track_changes(
 			   setup->run.database, &config, &setup->wanted, why) &&
-		       store(setup, &setup->wanted, why);
+		       store(setup->run.database, &setup->wanted, why);
 	case BACKUP_SETUP_TIMERS:
-		return ask_all(setup, "schedule", "", why);
+		return ask_all(setup, "schedule", "", why) != NULL;
 	case BACKUP_SETUP_BACKUP:
 		break;
 	}
@@ -757,17 +754,13 @@ try_on(const char *name, const struct cib_database *resource,
 	char trial[BACKUP_TRIAL_MAX];
 	const struct part_arguments arguments = { "try", resource->name, trial,
 		"" };
-	struct remote_node *node;
+	struct remote_node *node = backup_nodes_find(name, why);
 	bool ok;
 
 	backup_place_of(config->directory, config->instance, &storage.place);
-	if (!list_nodes(why) || !backup_storage_open(resource, &storage, why) ||
-	    !backup_storage_check(&storage, why))
-		return false;
-	node = remote_find(&nodes, name);
-	if (node == NULL)
-		return why_fail(why, "corosync.conf does not list it");
-	if (!backup_trial_begin(
+	if (node == NULL || !backup_storage_open(resource, &storage, why) ||
+	    !backup_storage_check(&storage, why) ||
+	    !backup_trial_begin(
 		&storage.owner, storage.place.archive, trial, why))
 		return false;
 	ok = remote_ask(node, &backup_setup_part, &arguments) ||
@@ -779,17 +772,17 @@ try_on(const char *name, const struct cib_database *resource,
 void
 backup_setup_warn_of_node(const char *name)
 {
-	struct backup_config config;
+	struct backup_properties stored;
 	static struct cib cib;
 	struct why why;
 
 	if (!cib_query_resources(&cib, &why))
 		return;
 	for (unsigned i = 0; i < cib.ndatabases; i++)
-		if (backup_config_query(cib.databases[i].name, &config, &why) >
-			0 &&
-		    !try_on(name, &cib.databases[i], &config, &why))
+		if (backup_properties_query(
+			cib.databases[i].name, "", &stored, &why) > 0 &&
+		    !try_on(name, &cib.databases[i], &stored.config, &why))
 			language_line(stdout,
 			    "Warning: the trial of the backups' storage %s on %s has failed: %s. Without that storage it can make no backup, and as the primary it archives no WAL.",
-			    config.directory, name, why.text);
+			    stored.config.directory, name, why.text);
 }

@@ -67,6 +67,10 @@ struct backup_setup {
 
 extern const struct driver_command backup_setup_command;
 
+/* Ends the schedule. *ret_config has the configuration without it. */
+bool backup_setup_turn_off(
+    const char *database, struct backup_config *ret_config, struct why *why);
+
 /*
  * The remote command that runs the steps of gaussha backup setup on each node.
  */

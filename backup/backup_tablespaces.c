@@ -7,15 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <sys/param.h>
 #include <unistd.h>
 
 #include "backup/backup_catalog.h"
+#include "backup/backup_host.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/tablespaces.h"
-#include "gauss/instance.h"
 #include "lib/text.h"
-#include "lib/why.h"
 
 #define LOCATIONS "/pg_location/"
 #define EXTERNALS "external-dirs = '"
@@ -58,18 +56,16 @@ add_external(
 	    BACKUP_EXTERNAL_MAX);
 }
 
-bool
-backup_tablespaces_option(const struct instance *instance,
-    char ret_option[BACKUP_EXTERNAL_OPTION_MAX], struct why *why)
+char *
+backup_tablespaces_option(const struct instance *instance, struct why *why)
 {
 	struct external_list list = { 0 };
 
 	if (!tablespaces_node_name(instance, list.node_name, why) ||
 	    !tablespaces_each(instance, add_external, &list, why))
-		return false;
-	snprintf(ret_option, BACKUP_EXTERNAL_OPTION_MAX, BACKUP_EXTERNAL "%s",
-	    list.text[0] == '\0' ? "none" : list.text);
-	return true;
+		return NULL;
+	return g_strconcat("--external-dirs=",
+	    list.text[0] == '\0' ? "none" : list.text, NULL);
 }
 
 /* Returns true if one of the names in the path is "..". */

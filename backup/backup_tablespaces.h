@@ -25,17 +25,14 @@ struct why;
  * longer line in its backup.control.
  */
 #define BACKUP_EXTERNAL_MAX 1000
-#define BACKUP_EXTERNAL     "--external-dirs="
-#define BACKUP_EXTERNAL_OPTION_MAX                                             \
-	(sizeof(BACKUP_EXTERNAL) + BACKUP_EXTERNAL_MAX)
 
 /*
- * Writes the option --external-dirs for gs_probackup backup; its value is
- * "none" if no tablespace needs it. Returns false and sets *why if a tablespace
+ * Returns the option --external-dirs for gs_probackup backup; its value is
+ * "none" if no tablespace needs it. Returns NULL and sets *why if a tablespace
  * cannot be backed up.
  */
-bool backup_tablespaces_option(const struct instance *instance,
-    char ret_option[BACKUP_EXTERNAL_OPTION_MAX], struct why *why);
+char *backup_tablespaces_option(
+    const struct instance *instance, struct why *why);
 
 #define BACKUP_LOCATION_MAX 1024
 

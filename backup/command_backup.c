@@ -2,19 +2,16 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "backup/backup_increment.h"
+#include "backup/backup_coordinator.h"
 #include "backup/backup_list.h"
 #include "backup/backup_setup.h"
-#include "backup/backup_timer.h"
 #include "cli/arguments.h"
-#include "cli/cluster/cib.h"
 #include "cli/cluster/selection.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
-#include "cli/tool.h"
 #include "gauss/wal/wal_ends.h"
 #include "gauss/wal/wal_files.h"
 #include "gauss/wal/wal_verify.h"
@@ -101,37 +98,18 @@ make_now(const struct arguments *arguments)
 		   : output_failure(&why);
 }
 
-static bool
-store_off(struct backup_config *ret_config, struct why *why)
-{
-	char name[BACKUP_TEXT_MAX], value[BACKUP_TEXT_MAX];
-	struct selection selection;
-	struct backup_config former;
-
-	if (!cluster_lock_take("backup off", LOCK_CLUSTER, why) ||
-	    !selection_open(setup.run.database, &selection, why))
-		return false;
-	selection_close(&selection);
-	if (backup_config_query(selection.name, ret_config, why) <= 0)
-		return false;
-	former = *ret_config;
-	ret_config->is_off = true;
-	backup_config_format(ret_config, value);
-	return backup_run_store(backup_property_name(BACKUP_PROPERTY_CONFIG,
-				    selection.name, "", name),
-		   value, why) &&
-	       backup_increment_configure(
-		   selection.name, &former, ret_config, why);
-}
-
 static int
 turn_off(const struct arguments *arguments)
 {
+	struct selection selection;
 	struct backup_config config;
 	struct why why;
 
-	(void)arguments;
-	if (!store_off(&config, &why))
+	if (!cluster_lock_take("backup off", LOCK_CLUSTER, &why) ||
+	    !selection_open(arguments->database, &selection, &why))
+		return output_failure(&why);
+	selection_close(&selection);
+	if (!backup_setup_turn_off(selection.name, &config, &why))
 		return output_failure(&why);
 	language_print(stdout,
 	    "The schedule is off; gaussha backup setup %s turns it on again.\n"
@@ -141,39 +119,11 @@ turn_off(const struct arguments *arguments)
 	return 0;
 }
 
-/*
- * Implements "gaussha backup due", which the backup timer runs. Returns 0 if
- * Pacemaker is stopped on this node, so that the timer's unit does not fail.
- */
+/* The timer runs this. */
 static int
 make_due(const struct arguments *arguments)
 {
-	static struct cib cib;
-	struct why why;
-	int status = 0;
-
-	if (!cib_query_resources(&cib, &why))
-		return strcmp(why.text, CIB_QUERY_STOPPED) == 0
-			   ? 0
-			   : output_failure(&why);
-	for (unsigned i = 0; i < cib.ndatabases; i++) {
-		const struct cib_database *resource = &cib.databases[i];
-
-		if ((arguments->database[0] == '\0' ||
-			strcmp(arguments->database, resource->name) == 0) &&
-		    !backup_run_due(&setup.run, resource, &why))
-			status = output_failure(&why);
-	}
-	/*
-	 * Stop the timer only if this node has a backup role, that is, could
-	 * make a backup. That shows that it has joined the cluster and has the
-	 * current CIB.
-	 */
-	if (setup.run.facts.role != BACKUP_ROLE_NONE &&
-	    setup.run.facts.config.directory[0] == '\0' &&
-	    !backup_timer_stop_if_unused(&cib, &why))
-		status = output_failure(&why);
-	return status;
+	return backup_coordinator_run(arguments->database);
 }
 
 static const struct backup_verb {

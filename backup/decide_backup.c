@@ -6,6 +6,7 @@
 
 #include "backup/decide_span.h"
 #include "lib/text.h"
+#include "lib/why.h"
 
 #define DAY_S INT64_C(86400)
 /*
@@ -15,13 +16,6 @@
 #define LAUNCH_S 60
 /* After a promotion, a standby may have the former term for this long. */
 #define CATCH_UP_S 600
-
-enum backup_role
-decide_backup_cold_role(enum backup_role role, bool is_primary)
-{
-	return role != BACKUP_ROLE_NONE && is_primary ? BACKUP_ROLE_CHOSEN
-						      : BACKUP_ROLE_NONE;
-}
 
 static bool
 counts(const struct backup_facts *facts, const struct backup *backup)
@@ -96,82 +90,18 @@ decide_backup_result(const struct backup_facts *facts)
 	return result;
 }
 
-/*
- * Returns time_s, or 0 if a wrong clock has put it into the future, so that
- * such a time delays no backup.
- */
-static int64_t
-past(const struct backup_facts *facts, int64_t time_s)
+int64_t
+decide_backup_past(const struct backup_facts *facts, int64_t time_s)
 {
 	return time_s <= facts->now_s + BACKUP_SKEW_S ? time_s : 0;
-}
-
-/*
- * The primary makes a backup only after it has waited for the standbys to do
- * so. That wait starts at the first failed attempt, not the last. Otherwise two
- * standbys that fail in turn would keep the primary waiting forever.
- */
-bool
-decide_backup_turn(
-    const struct backup_facts *facts, const struct backup_turn *turn)
-{
-	const int64_t due_s = past(facts, turn->due_s);
-	const int64_t failed_s = past(facts, turn->failed_s);
-	const int64_t first_s = past(facts, turn->failing_s);
-
-	if (failed_s != 0 && strcmp(turn->node, facts->node) == 0 &&
-	    facts->now_s < failed_s + BACKUP_RETRY_S)
-		return false;
-	switch (turn->role) {
-	case BACKUP_ROLE_CHOSEN:
-		return true;
-	case BACKUP_ROLE_STANDBY:
-		return facts->now_s >=
-		       MAX(due_s, failed_s) + BACKUP_STANDBY_WAITS_S;
-	case BACKUP_ROLE_PRIMARY:
-		return facts->now_s >=
-		       MAX(due_s, first_s != 0 ? first_s : failed_s) +
-			   BACKUP_PRIMARY_WAITS_S;
-	case BACKUP_ROLE_NONE:
-		break;
-	}
-	return false;
 }
 
 /* Returns when the present history of the database began, or 0. */
 static int64_t
 history_since_s(const struct backup_facts *facts)
 {
-	return MAX(
-	    past(facts, facts->restored_s), past(facts, facts->promotion.time));
-}
-
-static int64_t
-due_since_s(const struct backup_facts *facts)
-{
-	return MAX(facts->scheduled_s,
-	    MAX(past(facts, facts->config.since_s), history_since_s(facts)));
-}
-
-/*
- * The node that is chosen to make the backups always reads the backup catalog,
- * so that it notices an upgrade, a promotion, a gap, and backups that the
- * administrator has made or deleted.
- */
-bool
-decide_backup_reads_catalog(const struct backup_facts *facts)
-{
-	const struct backup_result *result = &facts->result;
-
-	return facts->role == BACKUP_ROLE_CHOSEN ||
-	       (!facts->config.options.skips_proofs &&
-		   (facts->proving.good_s != result->good_s ||
-		       facts->proving.waits_s != 0 ||
-		       facts->proving.has_failed)) ||
-	       past(facts, result->good_s) < due_since_s(facts) ||
-	       result->event != BACKUP_EVENT_NONE ||
-	       result->failure[0] != '\0' ||
-	       (result->begun_s != 0 && result->ended_s == 0);
+	return MAX(decide_backup_past(facts, facts->restored_s),
+	    decide_backup_past(facts, facts->promotion.time));
 }
 
 bool
@@ -192,7 +122,7 @@ was_made(const struct backup_facts *facts, const struct backup *backup)
 {
 	return counts_as_full(facts, backup) ||
 	       (backup->proof.verdict == BACKUP_DISPROVEN &&
-		   past(facts, backup->start_s) != 0);
+		   decide_backup_past(facts, backup->start_s) != 0);
 }
 
 /*
@@ -230,7 +160,18 @@ disproven_s(const struct backup_facts *facts)
 	if (last == NULL || last->proof.verdict != BACKUP_DISPROVEN ||
 	    (before != NULL && before->proof.verdict == BACKUP_DISPROVEN))
 		return 0;
-	return MAX(past(facts, last->proof.time_s), last->start_s + 1);
+	return MAX(
+	    decide_backup_past(facts, last->proof.time_s), last->start_s + 1);
+}
+
+int64_t
+decide_backup_due_s(const struct backup_facts *facts)
+{
+	const int64_t since_s =
+	    decide_backup_past(facts, facts->config.since_s);
+
+	return MAX(MAX(facts->scheduled_s, since_s),
+	    MAX(history_since_s(facts), disproven_s(facts)));
 }
 
 static bool
@@ -267,40 +208,23 @@ decide_backup_work(const struct backup_facts *facts)
 {
 	const struct backup_result result = decide_backup_result(facts);
 	const bool has_failed = result.failure[0] != '\0';
-	const bool is_chosen = facts->role == BACKUP_ROLE_CHOSEN;
-	const struct backup_turn turn = { .role = facts->role,
-		.due_s = MAX(due_since_s(facts), disproven_s(facts)),
-		.failed_s = has_failed ? result.ended_s : 0,
-		.failing_s = has_failed ? result.failing_s : 0,
-		.node = result.node };
+	const int64_t due_s = decide_backup_due_s(facts);
 
 	/*
 	 * During an upgrade, back up only in the phase UPGRADE_APPLIED, because
 	 * the other phases restart the servers or change their system catalog.
 	 */
-	if (facts->config.is_off || facts->now_s < turn.due_s ||
+	if (facts->config.is_off || facts->now_s < due_s ||
 	    (upgrade_state_is_open(facts->upgrade) &&
-		facts->upgrade.phase != UPGRADE_APPLIED) ||
-	    !decide_backup_turn(facts, &turn))
+		facts->upgrade.phase != UPGRADE_APPLIED))
 		return BACKUP_WORK_NONE;
-	if (MAX(result.good_s, last_disproven_s(facts)) < turn.due_s ||
-	    (has_failed && result.good_s < past(facts, result.begun_s)) ||
-	    (is_chosen && needs_backup(facts, &result)))
+	if (MAX(result.good_s, last_disproven_s(facts)) < due_s ||
+	    (has_failed &&
+		result.good_s < decide_backup_past(facts, result.begun_s)) ||
+	    needs_backup(facts, &result))
 		return BACKUP_WORK_MAKE;
-	return has_failed || (is_chosen && deletes_good_backup(facts))
-		   ? BACKUP_WORK_DELETE
-		   : BACKUP_WORK_NONE;
-}
-
-enum backup_work
-decide_backup_demanded(
-    const struct backup_facts *facts, enum backup_demand demand)
-{
-	if (demand == BACKUP_IF_DUE)
-		return decide_backup_work(facts);
-	return demand == BACKUP_ALWAYS || decide_backup_is_missing(facts)
-		   ? BACKUP_WORK_MAKE
-		   : BACKUP_WORK_NONE;
+	return has_failed || deletes_good_backup(facts) ? BACKUP_WORK_DELETE
+							: BACKUP_WORK_NONE;
 }
 
 /* Returns the start of the present history, or of the first backup after
@@ -484,4 +408,76 @@ decide_backup_oldest_wal(
 	if (*ret_unknown != NULL)
 		oldest.bytes = 0;
 	return oldest;
+}
+
+/*
+ * Returns true if only failed or unfinished backups follow this one. Otherwise
+ * gs_probackup could choose a later one as the base, even one that is not
+ * validated or is dated in the future.
+ */
+static bool
+is_last(const struct backup_catalog *catalog, const struct backup *backup)
+{
+	while (++backup < catalog->backups + catalog->n)
+		if (backup->status != BACKUP_FAILED &&
+		    backup->status != BACKUP_UNFINISHED)
+			return false;
+	return true;
+}
+
+/*
+ * It is the nearest good full backup, because an incremental backup is based on
+ * the preceding good one.
+ */
+const struct backup *
+decide_backup_full_of(
+    const struct backup_catalog *catalog, const struct backup *backup)
+{
+	while (backup > catalog->backups &&
+	       (backup->parent[0] != '\0' || backup->status != BACKUP_GOOD))
+		backup--;
+	return backup;
+}
+
+static bool
+may_follow(const struct backup_facts *facts, const struct backup *base,
+    const char *origin, struct why *why)
+{
+	const struct backup_catalog *catalog = &facts->catalog;
+	const int64_t days = facts->config.options.full_days;
+
+	if (base == NULL || !is_last(catalog, base) ||
+	    backup_problem_of(catalog, base) != BACKUP_PROBLEM_NONE)
+		return why_fail(why, "there is no sound backup to build on");
+	if (base->start_s >= MAX(facts->scheduled_s, facts->config.since_s))
+		return why_fail(why, "it is not the daily one");
+	/*
+	 * Subtract half a day, so that a full backup that started late does not
+	 * postpone the next one by a day.
+	 */
+	if (days <= 1 ||
+	    facts->now_s - decide_backup_full_of(catalog, base)->start_s >=
+		days * DAY_S - DAY_S / 2)
+		return why_fail(why, "a full one is due");
+	if (base->start_s <= facts->restored_s || base->is_mid_upgrade ||
+	    base->release != facts->release ||
+	    upgrade_state_is_open(facts->upgrade))
+		return why_fail(why, "it follows a restore or an upgrade");
+	if (facts->gap.nmissing != 0)
+		return why_fail(why, "the archive has a gap");
+	if (origin[0] == '\0')
+		return why_fail(why,
+		    "enable_cbm_tracking is off, or the server's term is unknown");
+	return strcmp(base->origin, origin) == 0 ||
+	       why_fail(why,
+		   "the last one is from another node, or from before a promotion or a rebuild");
+}
+
+const struct backup *
+decide_increment_base(
+    const struct backup_facts *facts, const char *origin, struct why *why)
+{
+	const struct backup *base = decide_backup_newest(facts);
+
+	return may_follow(facts, base, origin, why) ? base : NULL;
 }

@@ -8,7 +8,9 @@
 #include <unistd.h>
 
 #include "cli/terminal/progress.h"
+#include "gauss/programs/owner_process.h"
 #include "lib/phrase.h"
+#include "lib/run.h"
 #include "lib/text.h"
 
 #define THREADS_MIN 2
@@ -19,13 +21,14 @@
  * the other half remains for the server.
  */
 const char *
-probackup_threads_option(char ret_option[PROBACKUP_OPTION_MAX])
+probackup_threads_option(void)
 {
+	static char option[16];
 	int half = (int)sysconf(_SC_NPROCESSORS_ONLN) / 2;
 
-	snprintf(ret_option, PROBACKUP_OPTION_MAX, "--threads=%d",
+	snprintf(option, sizeof(option), "--threads=%d",
 	    MIN(MAX(half, THREADS_MIN), THREADS_MAX));
-	return ret_option;
+	return option;
 }
 
 /*
@@ -60,13 +63,12 @@ probackup_position_parse(
 	return false;
 }
 
-void
-probackup_show_progress(void *context, const char *line)
+static void
+show_progress(const char *line)
 {
 	struct probackup_position position;
 	char text[96];
 
-	(void)context;
 	if (!probackup_position_parse(line, &position))
 		return;
 	phrase_set(text, sizeof(text), "gs_probackup is %s file %u of %u",
@@ -94,7 +96,7 @@ probackup_read_line(void *context, const char *line)
 	const char *id = strstr(line, ", backup ID: ");
 	const char *parent = strstr(line, "Parent backup: ");
 
-	probackup_show_progress(NULL, line);
+	show_progress(line);
 	if (id != NULL && report->id[0] == '\0')
 		(void)sscanf(id, ", backup ID: %15[0-9A-Z]", report->id);
 	if (parent != NULL)
@@ -107,4 +109,19 @@ probackup_read_line(void *context, const char *line)
 	if (strstr(line, "No space left on device") != NULL ||
 	    strstr(line, "Disk quota exceeded") != NULL)
 		report->is_disk_full = true;
+}
+
+bool
+probackup_run(const struct instance *owner, const char *argv[],
+    int64_t timeout_ms, struct run *ret_tool, struct probackup_report *report,
+    struct why *why)
+{
+	static char program[OWNER_RUN_PROGRAM_MAX];
+
+	owner_run_prepare(owner, argv, moment_after(moment_now(), timeout_ms),
+	    program, ret_tool);
+	ret_tool->keeps_end = true;
+	ret_tool->on_line = probackup_read_line;
+	ret_tool->context = report;
+	return run(ret_tool, why);
 }

@@ -7,12 +7,16 @@
 #define BACKUP_PROBACKUP_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
-#define PROBACKUP_OPTION_MAX 16
-#define PROBACKUP_ID_MAX     16
+struct instance;
+struct run;
+struct why;
 
-/* Returns ret_option: "--threads=N" for this host. */
-const char *probackup_threads_option(char ret_option[PROBACKUP_OPTION_MAX]);
+#define PROBACKUP_ID_MAX 16
+
+/* Returns "--threads=N" for this host. */
+const char *probackup_threads_option(void);
 
 /*
  * The progress of gs_probackup. It counts files, and begins with the smallest,
@@ -30,12 +34,6 @@ struct probackup_position {
 bool probackup_position_parse(
     const char *line, struct probackup_position *ret_position);
 
-/*
- * The on_line callback for gs_probackup --progress: shows the file count in the
- * progress line. context is not used.
- */
-void probackup_show_progress(void *context, const char *line);
-
 /* What gs_probackup's output has reported. Initialize it with zeros. */
 struct probackup_report {
 	char id[PROBACKUP_ID_MAX];     /* id of the backup that is being made */
@@ -46,9 +44,12 @@ struct probackup_report {
 	bool is_disk_full;
 };
 
-/*
- * Like probackup_show_progress(), but also fills in a struct probackup_report.
- */
+/* Adds a line to a struct probackup_report, and shows the progress in it. */
 void probackup_read_line(void *report, const char *line);
+
+/* Runs gs_probackup as the owner. *ret_tool has the end of its output. */
+bool probackup_run(const struct instance *owner, const char *argv[],
+    int64_t timeout_ms, struct run *ret_tool, struct probackup_report *report,
+    struct why *why);
 
 #endif

@@ -50,8 +50,8 @@ const char *backup_property_name(enum backup_property property,
 
 /*
  * The optional settings of backups, stored as "proofs=/scratch full-every=7
- * archive-within=60". They have their own property, because GaussHA 0.7.0 drops
- * unknown words when it rewrites struct backup_config. A zeroed struct has the
+ * archive-within=60". They have their own property, because one value
+ * has no room for two directories. A zeroed struct has the
  * defaults.
  */
 struct backup_options {
@@ -141,10 +141,7 @@ struct backup_result {
 	char node[BACKUP_NAME_MAX];
 	/* Why the last attempt has failed; "" if it has succeeded. */
 	char failure[BACKUP_TEXT_MAX];
-	/*
-	 * When the present series of failed backups began. A success, or an
-	 * attempt on the primary, starts the count anew. Since 0.8.0.
-	 */
+	/* Only the timers of GaussHA 0.8.0 use this. */
 	int64_t failing_s;
 };
 
@@ -157,8 +154,7 @@ void backup_result_format(
 
 /*
  * The state of the "proofs": trial restores that test a backup. It has its own
- * property, because a proof runs in parallel with backups, which may be made by
- * GaussHA 0.7.0.
+ * property, because a proof may run beside a backup, under another lock.
  */
 struct backup_proving {
 	/* The start of the newest backup that has passed a trial restore. */
@@ -174,11 +170,12 @@ struct backup_proving {
 	bool lacks_room;
 	/*
 	 * The times of trial restores that could not tell whether the backup is
-	 * good; they mean the same as in struct backup_result.
+	 * good, as in struct backup_result. failing_s is 0 unless the last one
+	 * has ended for another reason than a lack of room.
 	 */
 	int64_t begun_s, ended_s, failing_s;
 	char node[BACKUP_NAME_MAX];
-	char cramped[48]; /* the ids of the nodes without room: "(1)(3)" */
+	char cramped[48]; /* only the timers of GaussHA 0.8.0 use this */
 	/*
 	 * For trial restores that could not tell whether a backup is good: the
 	 * start time of that backup, and a hash of the directory in which they

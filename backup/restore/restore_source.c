@@ -127,16 +127,18 @@ static bool
 find_place(
     const struct restore *restore, struct backup_place *place, struct why *why)
 {
-	struct backup_config config;
+	struct backup_properties stored;
 	char archive[PATH_MAX];
 	int found;
 
 	if (restore->order.backups[0] != '\0')
 		return find_named_place(
 		    restore, restore->order.backups, place, why);
-	found = backup_config_query(restore->resource.name, &config, why);
+	found =
+	    backup_properties_query(restore->resource.name, "", &stored, why);
 	if (found > 0)
-		backup_place_of(config.directory, config.instance, place);
+		backup_place_of(
+		    stored.config.directory, stored.config.instance, place);
 	if (found != 0)
 		return found > 0 && responds(restore, place->catalog, why);
 	if (find_own_archive(restore, archive)) {

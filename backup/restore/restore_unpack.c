@@ -25,7 +25,6 @@
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/tablespaces.h"
 #include "gauss/owner.h"
-#include "gauss/programs/owner_process.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_stop.h"
 #include "lib/run.h"
@@ -264,18 +263,13 @@ run_probackup(const struct restore *restore, const char *argv[],
     const char *mirror, bool *ret_is_damaged, struct why *why)
 {
 	struct probackup_report report = { 0 };
-	static struct run tool;
-	char program[OWNER_RUN_PROGRAM_MAX];
+	struct run tool;
 	bool ok;
 
-	owner_run_prepare(&restore->present, argv,
-	    moment_after(moment_now(), LONG_MS), program, &tool);
-	tool.context = &report;
-	tool.keeps_end = true;
-	tool.on_line = probackup_read_line;
 	progress_begin_logged(
 	    "waiting for the backup to be checked and unpacked");
-	ok = run(&tool, why);
+	ok = probackup_run(
+	    &restore->present, argv, LONG_MS, &tool, &report, why);
 	progress_end();
 	if (ok)
 		return true;
@@ -365,11 +359,11 @@ unpack(const struct restore *restore, const struct restore_layout *layout,
 {
 	enum { NFIXED = 12 };
 	const struct restore_source *source = &restore->source;
-	char time[RESTORE_TIME_TEXT_MAX], threads[PROBACKUP_OPTION_MAX];
+	char time[RESTORE_TIME_TEXT_MAX];
 	const char *argv[NFIXED + RESTORE_OPTIONS_MAX + 1] = { "gs_probackup",
 		"restore", "-B", mirror, "--instance", source->place.instance,
 		"-i", source->backup.id, "-D", restore->restored.datadir,
-		"--progress", probackup_threads_option(threads) };
+		"--progress", probackup_threads_option() };
 	bool uses_own_wal;
 
 	if (!restore_tablespaces_prepare(restore, layout, argv + NFIXED, why))

@@ -15,7 +15,6 @@
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
 #include "lib/phrase.h"
-#include "lib/text.h"
 #include "lib/why.h"
 
 /* The mark DAMAGED or another character, and then the reason. */

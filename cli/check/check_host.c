@@ -10,7 +10,7 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include "backup/backup_timer.h"
+#include "backup/backup_coordinator.h"
 #include "cli/check/check_facts.h"
 #include "cli/check/findings.h"
 #include "cli/check/logind.h"

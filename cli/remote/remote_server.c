@@ -28,6 +28,7 @@
 
 /* The only commands that another node may run here.  They run as root. */
 static const struct envelope_command *const commands[] = {
+	&backup_job_command,
 	&backup_setup_part,
 	&check_command,
 	&cluster_lock_command,

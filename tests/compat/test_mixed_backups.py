@@ -2,11 +2,13 @@
 """An earlier release sets up backups, and the nodes are upgraded one by one."""
 import json
 import re
+import time
 import unittest
 
 import pytest
 
 from tests.harness import database
+from tests.harness.backups import CONFIG, TIMER
 from tests.harness.mixed import CURRENT, Mixed
 from tests.harness.story import run_steps
 
@@ -52,6 +54,20 @@ class Backups(unittest.TestCase):
         self.primary = self.stage.wait_server(lambda new: new == node, f"{node} serves")
         self.stage.wait_whole()
 
+    def back_up_by_timers(self, nodes):
+        """Makes a backup due, and lets these nodes' timers elapse at once.  Returns the new backups."""
+        def listed():
+            return json.loads(self.shell("gaussha backup list --json"))["backups"]
+        before = listed()
+        since = before[-1]["started"] + 1
+        self.stage.wait(lambda: time.time() > since, 5, "a second has passed")
+        where = f"crm_attribute --type crm_config --name {CONFIG}"
+        config = re.sub(r"since=\d+", f"since={since}", self.shell(f"{where} --query --quiet").strip())
+        self.shell(f"{where} --update '{config}'")
+        for child in [self.lab.popen(node, "sh", "-c", TIMER) for node in nodes]:
+            print(*child.communicate(timeout=LONG_S), flush=True)
+        return listed()[len(before):]
+
     @pytest.mark.timeout(1500)
     def test_the_backups_of_the_former_release_stay_good(self):
         run_steps(self)
@@ -72,6 +88,8 @@ class Backups(unittest.TestCase):
         first = self.primary
         second, third = [node for node in self.stage.names if node != first]
         self.upgrade(first)
+        self.assertEqual(len(self.back_up_by_timers([first])), 1, "the old standbys are passed over")
+        self.assertEqual(len(self.back_up_by_timers(self.stage.names)), 1)
         self.archive(3)
         self.switch_to(second)
         self.archive(4)
@@ -83,7 +101,7 @@ class Backups(unittest.TestCase):
 
     def step_a_backup_without_its_tablespace_is_marked(self):
         backups = json.loads(self.shell("gaussha backup list --json"))["backups"]
-        self.assertEqual([one["lacks_tablespace"] for one in backups], [False, self.VERSION == "0.7.0"])
+        self.assertEqual([one["lacks_tablespace"] for one in backups[:2]], [False, self.VERSION == "0.7.0"])
 
     def step_check_names_the_command_that_limits_the_age_of_commits(self):
         if self.VERSION != "0.7.0":

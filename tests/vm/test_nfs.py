@@ -64,7 +64,7 @@ class Nfs(StorageCase):
             backup = self.wait_proven(self.schedule())
             self.wait_findings()
         for deed in ("made", "proven"):
-            self.assertIn(f"Backup {backup['id']} of db is {deed} on {self.standby.name}", self.journal(self.standby))
+            self.assertIn(f"Backup {backup['id']} of db is {deed} on {self.standby.name}", self.journal(self.primary))
         self.assertEqual(self.server.run(f"find {EXPORT} ! -uid $(stat -c %u {EXPORT})"), "")
         archived_s = json.loads(self.standby.run("gaussha backup list --json"))["archived"]
         self.assertGreaterEqual(archived_s, backup["ended"], "the archive has the times of the server's clock")

@@ -105,14 +105,14 @@ decide_proving_findings(const struct backup_config *config,
 		    findings_raise_on(findings, FINDING_BACKUP_UNPROVEN, "",
 			"the newest backup is not proven yet, and the proof will be repeated: %s",
 			proving->failure),
-		    "journalctl -u gaussha-backup   # on %s", proving->node);
+		    "journalctl -u gaussha-backup   # on the primary");
 	else if (proving->waits_s != 0 && now_s - proving->waits_s > OVERDUE_S)
 		findings_set_remedy(
 		    findings_raise_on(findings, FINDING_BACKUP_UNPROVEN, "",
 			"no backup has been proven for %" PRId64
 			" hours, so none is deleted",
 			(now_s - proving->waits_s) / HOUR_S),
-		    "journalctl -u gaussha-backup   # on every node");
+		    "journalctl -u gaussha-backup   # on the primary");
 }
 
 static const char *

@@ -130,7 +130,7 @@ class Gaps(Archiving):
             self.own(node, f"rm -f {WAL}/{name} {ARCHIVE}/{name}")
         self.await_chosen(self.other)
         self.own(self.other, f"touch {STORAGE}/backup/.double-holds")
-        with self.lab.popen(self.other, "sh", "-c", TIMER) as timer:
+        with self.lab.popen(self.primary, "sh", "-c", TIMER) as timer:
             try:
                 self.stage.wait(lambda: "archive_gap" in self.faults(), 90, "the gap is a fault")
             finally:

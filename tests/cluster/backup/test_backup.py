@@ -39,12 +39,13 @@ class Backups(Backing):
                         f"{name} is archived")
 
     @contextlib.contextmanager
-    def lock_kept(self):
-        """As an NFS 3 server keeps the lock of a dead client."""
+    def power_cut_with_lock_kept(self):
+        """As an NFS server keeps the lock of a dead client."""
         holder = self.lab.popen(
             self.other, "python3", "-uc", "import fcntl, os, signal, sys; "
             "fcntl.lockf(os.open(sys.argv[1], os.O_RDWR), fcntl.LOCK_EX, 1); "
             "print(os.getpid()); signal.pause()", f"{BACKUPS}/.gaussha-lock")
+        self.lab.power_off(self.chosen)
         pid = int(holder.stdout.readline())
         try:
             yield
@@ -127,6 +128,8 @@ class Backups(Backing):
                       self.shell(self.primary, "gaussha backup now", check=False))
         self.assertEqual(self.tick(), [])
         self.assertIn(self.primary, self.await_findings("backup_storage"))
+        self.make_due()
+        self.assertEqual(self.tick(), [self.chosen], "the primary needs no storage to start a backup")
         self.stage.wait(lambda: self.lab.exec_(
             self.primary, "grep", "-rqs", "is not this database's archive",
             "/var/lib/opengauss", "/var/log", "--include=*.log").returncode == 0, 90,
@@ -134,7 +137,7 @@ class Backups(Backing):
         self.assertEqual(self.shell(self.primary, f"find {STORAGE} -mindepth 2"), "")
         self.shell(self.primary, f"umount {STORAGE}")
         self.await_archived(name)
-        self.tick()
+        self.await_rotation()
         self.await_findings()
 
     def step_a_full_disk_costs_no_backup(self):
@@ -156,7 +159,7 @@ class Backups(Backing):
         self.shell(self.chosen, "gaussha backup now")
         bad = self.good()[-1]
         self.own(self.chosen, f"echo >>{BACKUPS}/{bad}/database/backup_label")
-        self.shell(self.chosen, TIMER, check=False)
+        self.shell(self.primary, TIMER, check=False)
         self.await_findings("backup_proof_failed")
         self.assertIn(f"The proof of {bad} has failed on {self.chosen}",
                       self.shell(self.other, "gaussha backup list"))
@@ -178,7 +181,7 @@ class Backups(Backing):
         before = self.good()
         self.shell(self.chosen, "gaussha backup now")
         for node in (self.chosen, self.other, self.primary):
-            self.shell(node, TIMER, check=False)
+            self.assertIn(f"cannot be proven on {node}", self.shell(self.primary, TIMER, check=False))
         self.assertIn("no node has room", self.await_findings("backup_unproven"))
         self.assertEqual(self.good()[:-1], before)
         self.shell(self.chosen, f"gaussha backup setup {STORAGE} --proofs on --yes")
@@ -191,16 +194,16 @@ class Backups(Backing):
     def step_a_power_cut_during_a_backup_is_reported_and_made_up(self):
         self.make_due()
         self.own(self.other, f"touch {CATALOG}/.double-holds")
-        child = self.lab.popen(self.chosen, "sh", "-c", TIMER)
+        child = self.lab.popen(self.primary, "sh", "-c", TIMER)
         self.stage.wait(lambda: len(self.own(self.other, f"ls {BACKUPS}").split()) == 4,
                         BACKUP_S, "the backup has begun")
-        self.lab.power_off(self.chosen)
-        child.communicate()
-        self.own(self.other, f"rm {CATALOG}/.double-holds")
-        self.assertEqual(self.good(), self.ids)
-        self.stage.wait(lambda: self.chosen not in self.stage.status().online, 60, "it is missed")
-        self.await_chosen(self.other)
-        with self.lock_kept():
+        self.assertEqual(self.tick(), [], "a second backup has begun")
+        with self.power_cut_with_lock_kept():
+            child.communicate(timeout=BACKUP_S)
+            self.own(self.other, f"rm {CATALOG}/.double-holds")
+            self.assertEqual(self.good(), self.ids)
+            self.stage.wait(lambda: self.chosen not in self.stage.status().online, 60, "it is missed")
+            self.await_chosen(self.other)
             self.assertIn(f"{self.chosen} is offline but still has its lock",
                           self.shell(self.primary, TIMER, check=False))
             self.assertIn("delete the file .gaussha-lock", self.await_findings("backup_failed"))
@@ -209,6 +212,9 @@ class Backups(Backing):
         self.assertEqual([one["status"] for one in self.listed()["backups"]], ["OK", "OK"])
         self.await_findings()
         self.stage.power_on(self.chosen)
+
+    def set_attempt(self, words):
+        self.shell(self.other, f"crm_attribute --type crm_config --name {RESULT} --update '{words}'")
 
     def restore(self):
         database.sql(self.lab, self.primary, "create table lost (i int)")
@@ -219,8 +225,9 @@ class Backups(Backing):
         database.sql(self.lab, self.primary, "drop table lost")
         self.stage.wait_whole(BACKUP_S)
         self.await_chosen(self.chosen)
+        self.set_attempt(f"ended={int(time.time())} node={self.chosen} failure=a pause follows")
         self.shell(self.primary, TIMER)
-        self.assertIn("since the restore", self.await_findings("backup_needed"))
+        self.assertIn("since the restore", self.await_findings("backup_needed", "backup_failed"))
 
     def step_a_repeated_setup_makes_the_backup_after_a_restore(self):
         """In test_backup_nights.py the timer makes it."""

@@ -32,7 +32,7 @@ observe(void *state, struct why *why)
 	strcpy(setup->silent, host->silent);
 	setup->run.facts = (struct backup_facts){ .config = host->config,
 		.catalog = { host->catalog, 1, &host->backup },
-		.role = BACKUP_ROLE_PRIMARY,
+		.is_primary = true,
 		.restored_s = host->restored_s,
 		.now_s = host->now_s };
 	return true;

@@ -18,7 +18,6 @@ static struct backup_facts facts = {
 	    .options.skips_proofs = true },
 	.catalog.backups = backups,
 	.node = "n2",
-	.role = BACKUP_ROLE_CHOSEN,
 	.now_s = TODAY + 60,
 	.scheduled_s = TODAY,
 	.release = 92862,
@@ -61,28 +60,22 @@ oldest_file(void)
 }
 
 static enum backup_work
-work_at(int64_t seconds, enum backup_role role)
+work_at(int64_t seconds)
 {
 	facts.now_s = TODAY + seconds;
-	facts.role = role;
 	return decide_backup_work(&facts);
 }
 
 static void
-the_chosen_node_makes_a_backup_and_the_others_make_it_up(void)
+one_backup_is_due_each_day(void)
 {
 	add(3, BACKUP_GOOD, 1);
-	CHECK_EQ(work_at(0, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
-	CHECK_EQ(work_at(1799, BACKUP_ROLE_STANDBY), BACKUP_WORK_NONE);
-	CHECK_EQ(work_at(1800, BACKUP_ROLE_STANDBY), BACKUP_WORK_MAKE);
-	CHECK_EQ(work_at(1800, BACKUP_ROLE_PRIMARY), BACKUP_WORK_NONE);
-	CHECK_EQ(work_at(2400, BACKUP_ROLE_PRIMARY), BACKUP_WORK_MAKE);
-	CHECK_EQ(work_at(9000, BACKUP_ROLE_NONE), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(0), BACKUP_WORK_MAKE);
 	facts.config.is_off = true;
-	CHECK_EQ(work_at(9000, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(9000), BACKUP_WORK_NONE);
 	facts.config.is_off = false;
 	add(0, BACKUP_GOOD, 2);
-	CHECK_EQ(work_at(9000, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(9000), BACKUP_WORK_NONE);
 }
 
 static void
@@ -92,12 +85,12 @@ a_gap_needs_one_backup_at_once_and_stops_deletions(void)
 	add(1, BACKUP_GOOD, 2);
 	add(0, BACKUP_GOOD, 3);
 	facts.gap = (struct archived_gap){ 1, .time = TODAY + 500 };
-	CHECK_EQ(work_at(501, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
+	CHECK_EQ(work_at(501), BACKUP_WORK_MAKE);
 	CHECK_EQ(decide_backup_result(&facts).event, BACKUP_EVENT_GAP);
 	CHECK_STR(deleted(), "");
 	/* A standby that is behind the gap makes a useless backup. */
 	add(0, BACKUP_GOOD, 3)->start_s = TODAY + 501;
-	CHECK_EQ(work_at(600, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(600), BACKUP_WORK_NONE);
 	CHECK_EQ(decide_backup_result(&facts).event, BACKUP_EVENT_GAP);
 }
 
@@ -109,59 +102,15 @@ a_lossy_promotion_needs_a_backup_of_its_term(void)
 	add(0, BACKUP_GOOD, 3);
 	facts.promotion =
 	    (struct archived_file){ .time = TODAY + 500, .term = 7 };
-	CHECK_EQ(work_at(501, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
+	CHECK_EQ(work_at(501), BACKUP_WORK_MAKE);
 	next = add(0, BACKUP_GOOD, 4);
 	next->start_s = TODAY + 501;
 	next->term = 6;
-	CHECK_EQ(work_at(600, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
+	CHECK_EQ(work_at(600), BACKUP_WORK_MAKE);
 	CHECK_EQ(decide_backup_result(&facts).event, BACKUP_EVENT_PROMOTION);
 	next->term = 7;
-	CHECK_EQ(work_at(600, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(600), BACKUP_WORK_NONE);
 	CHECK_EQ(decide_backup_result(&facts).event, BACKUP_EVENT_NONE);
-}
-
-static bool
-reads_catalog_with(struct backup_result result)
-{
-	facts.result = result;
-	return decide_backup_reads_catalog(&facts);
-}
-
-static void
-only_the_chosen_node_reads_the_catalog_while_all_is_well(void)
-{
-	const struct backup_result good = { .good_s = TODAY };
-
-	CHECK(reads_catalog_with(good));
-	facts.role = BACKUP_ROLE_STANDBY;
-	CHECK(!reads_catalog_with(good));
-	CHECK(
-	    reads_catalog_with((struct backup_result){ .good_s = TODAY - 1 }));
-	CHECK(reads_catalog_with(
-	    (struct backup_result){ .good_s = TODAY + DAY }));
-	CHECK(reads_catalog_with(
-	    (struct backup_result){ .good_s = TODAY, .begun_s = TODAY }));
-	CHECK(reads_catalog_with(
-	    (struct backup_result){ .good_s = TODAY, .failure = "full" }));
-	CHECK(reads_catalog_with((struct backup_result){
-	    .good_s = TODAY, .event = BACKUP_EVENT_UPGRADE }));
-	facts.restored_s = TODAY + 1;
-	CHECK(reads_catalog_with(good));
-}
-
-static void
-a_failed_backup_is_repeated_by_another_node_first(void)
-{
-	add(0, BACKUP_GOOD, 1);
-	facts.result = (struct backup_result){ .begun_s = TODAY + 50,
-		.ended_s = TODAY + 100,
-		.node = "n2",
-		.failure = "full" };
-	CHECK_EQ(work_at(3699, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
-	CHECK_EQ(work_at(3700, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
-	strcpy(facts.node, "n3");
-	CHECK_EQ(work_at(1899, BACKUP_ROLE_STANDBY), BACKUP_WORK_NONE);
-	CHECK_EQ(work_at(1900, BACKUP_ROLE_STANDBY), BACKUP_WORK_MAKE);
 }
 
 static void
@@ -305,12 +254,11 @@ a_failed_proof_causes_one_new_backup(void)
 
 	add(1, BACKUP_GOOD, 1);
 	add(0, BACKUP_GOOD, 2)->proof = failed;
-	CHECK_EQ(work_at(60, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
-	CHECK_EQ(work_at(60, BACKUP_ROLE_STANDBY), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(60), BACKUP_WORK_MAKE);
 	backups[1].status = BACKUP_DOUBTFUL;
-	CHECK_EQ(work_at(60, BACKUP_ROLE_CHOSEN), BACKUP_WORK_MAKE);
+	CHECK_EQ(work_at(60), BACKUP_WORK_MAKE);
 	backups[0].proof = failed;
-	CHECK_EQ(work_at(60, BACKUP_ROLE_CHOSEN), BACKUP_WORK_NONE);
+	CHECK_EQ(work_at(60), BACKUP_WORK_NONE);
 }
 
 /* Adds a backup that has begun at this time, and deletes as a node would. */
@@ -377,15 +325,10 @@ the_setup_repeats_no_backup_that_it_has_waited_for(void)
 {
 	facts.config.since_s = TODAY - 60;
 	add(1, BACKUP_GOOD, 1);
-	CHECK_EQ(decide_backup_demanded(&facts, BACKUP_IF_MISSING),
-	    BACKUP_WORK_MAKE);
+	CHECK(decide_backup_is_missing(&facts));
 	add(0, BACKUP_GOOD, 2);
-	CHECK_EQ(decide_backup_demanded(&facts, BACKUP_IF_MISSING),
-	    BACKUP_WORK_NONE);
-	CHECK_EQ(
-	    decide_backup_demanded(&facts, BACKUP_IF_DUE), BACKUP_WORK_NONE);
-	CHECK_EQ(
-	    decide_backup_demanded(&facts, BACKUP_ALWAYS), BACKUP_WORK_MAKE);
+	CHECK(!decide_backup_is_missing(&facts));
+	CHECK_EQ(decide_backup_work(&facts), BACKUP_WORK_NONE);
 }
 
 static void
@@ -402,29 +345,6 @@ a_backup_without_a_tablespace_causes_a_new_one(void)
 	CHECK_STR(deleted(), "A");
 }
 
-static void
-the_primary_steps_in_while_the_standbys_fail_in_turn(void)
-{
-	facts.result = (struct backup_result){ .begun_s = TODAY + 1900,
-		.ended_s = TODAY + 1910,
-		.failing_s = TODAY + 10,
-		.node = "n3",
-		.failure = "refused" };
-	CHECK_EQ(work_at(2409, BACKUP_ROLE_PRIMARY), BACKUP_WORK_NONE);
-	CHECK_EQ(work_at(2410, BACKUP_ROLE_PRIMARY), BACKUP_WORK_MAKE);
-}
-
-static void
-without_hot_standby_only_the_primary_makes_backups(void)
-{
-	CHECK_EQ(decide_backup_cold_role(BACKUP_ROLE_CHOSEN, false),
-	    BACKUP_ROLE_NONE);
-	CHECK_EQ(decide_backup_cold_role(BACKUP_ROLE_PRIMARY, true),
-	    BACKUP_ROLE_CHOSEN);
-	CHECK_EQ(
-	    decide_backup_cold_role(BACKUP_ROLE_NONE, true), BACKUP_ROLE_NONE);
-}
-
 CHECK_CASES(a_gap_needs_one_backup_at_once_and_stops_deletions,
     a_lossy_promotion_needs_a_backup_of_its_term,
     a_backup_is_deleted_only_when_a_newer_one_is_proven,
@@ -432,12 +352,8 @@ CHECK_CASES(a_gap_needs_one_backup_at_once_and_stops_deletions,
     a_chain_is_deleted_as_a_whole,
     the_setup_repeats_no_backup_that_it_has_waited_for,
     a_backup_without_a_tablespace_causes_a_new_one,
-    the_primary_steps_in_while_the_standbys_fail_in_turn,
-    without_hot_standby_only_the_primary_makes_backups,
     a_blank_backup_is_deleted_only_if_our_attempt_has_failed_with_it,
-    the_chosen_node_makes_a_backup_and_the_others_make_it_up,
-    only_the_chosen_node_reads_the_catalog_while_all_is_well,
-    a_failed_backup_is_repeated_by_another_node_first,
+    one_backup_is_due_each_day,
     an_interrupted_deletion_is_reported_and_needs_no_new_backup,
     a_restore_or_an_upgrade_needs_a_backup_and_stops_deletions,
     no_backup_begins_while_an_upgrade_restarts_the_servers,

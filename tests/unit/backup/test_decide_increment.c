@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "backup/decide_increment.h"
 
 #include "backup/decide_backup.h"
 #include "lib/text.h"

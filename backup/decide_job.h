@@ -1,13 +1,27 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * decide_proving.h - which backup is proven next by a trial restore, on which
- * node, and which state is stored in the CIB. Pure.
+ * decide_job.h - which job is due, which node does it, and what is recorded of
+ * a proof. Pure.
  */
-#ifndef BACKUP_DECIDE_PROVING_H
-#define BACKUP_DECIDE_PROVING_H
+#ifndef BACKUP_DECIDE_JOB_H
+#define BACKUP_DECIDE_JOB_H
 
 #include "backup/decide_backup.h"
 #include "backup/restore/restore_proof.h"
+
+struct backup_job {
+	bool is_proof; /* otherwise it makes a backup, or deletes old ones */
+	/* The nodes to ask in turn until one begins; none if no job is due. */
+	size_t n;
+	const char *nodes[PARTITION_NODES_MAX];
+};
+
+/*
+ * Returns the job to start now. The facts must show which attempts still run.
+ * The standbys come first, in the order of gaussha run, and then the primary.
+ * After a failed attempt the next node has its turn.
+ */
+struct backup_job decide_job(const struct backup_facts *facts);
 
 /*
  * Returns the newest backup if it still needs its trial restore, or NULL. The
@@ -21,12 +35,6 @@ const struct backup *decide_proving_backup(const struct backup_facts *facts);
  * interrupted.
  */
 struct backup_proving decide_proving_state(const struct backup_facts *facts);
-
-/*
- * Returns true if this node is to run the trial restore of
- * decide_proving_backup() now, provided that no other one is running.
- */
-bool decide_proving_is_due(const struct backup_facts *facts);
 
 /*
  * Returns the state to store after this node's attempt at a trial restore. If
