@@ -83,6 +83,27 @@ corosync_map_timers(
 	} while (*ret_token_ms != read_token(map));
 }
 
+static void
+on_change(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
+    const char *key, struct cmap_notify_value now,
+    struct cmap_notify_value before, void *has_changed)
+{
+	(void)handle, (void)track, (void)event, (void)key, (void)now,
+	    (void)before;
+	*(bool *)has_changed = true;
+}
+
+cs_error_t
+corosync_map_track(cmap_handle_t map, const char *prefix, bool *has_changed)
+{
+	cmap_track_handle_t track;
+
+	return cmap_track_add(map, prefix,
+	    CMAP_TRACK_ADD | CMAP_TRACK_DELETE | CMAP_TRACK_MODIFY |
+		CMAP_TRACK_PREFIX,
+	    on_change, has_changed, &track);
+}
+
 bool
 corosync_map_own_index(cmap_handle_t map, uint32_t *ret_index, struct why *why)
 {

@@ -33,6 +33,11 @@ bool corosync_map_text(cmap_handle_t map, char *ret_text, size_t size,
 void corosync_map_timers(
     cmap_handle_t map, uint32_t *ret_token_ms, uint32_t *ret_consensus_ms);
 
+/* From now on, cmap_dispatch() sets *has_changed when a key with this prefix
+ * was added, changed or deleted. */
+cs_error_t corosync_map_track(
+    cmap_handle_t map, const char *prefix, bool *has_changed);
+
 /* Gets this node's index in the nodelist. */
 bool corosync_map_own_index(
     cmap_handle_t map, uint32_t *ret_index, struct why *why);

@@ -89,6 +89,19 @@ corosync_service_open(const struct corosync_service *service, void *context,
 	return fd;
 }
 
+bool
+corosync_check(cs_error_t error, const char *what, struct why *why)
+{
+	return error == CS_OK ||
+	       why_fail(why, "corosync's %s: %s", what, cs_strerror(error));
+}
+
+bool
+corosync_check_or_busy(cs_error_t error, const char *what, struct why *why)
+{
+	return error == CS_ERR_TRY_AGAIN || corosync_check(error, what, why);
+}
+
 #define MINUTE_MS 60000
 #define LINES_MAX 3 /* lines logged in one minute */
 

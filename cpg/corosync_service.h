@@ -35,6 +35,15 @@ int corosync_service_open(const struct corosync_service *service, void *context,
     uint64_t *ret_handle, struct why *why);
 
 /*
+ * These return false with the reason in why if the call named `what` has
+ * failed. The second accepts that corosync was busy, because the call is
+ * repeated anyway.
+ */
+bool corosync_check(cs_error_t error, const char *what, struct why *why);
+bool corosync_check_or_busy(
+    cs_error_t error, const char *what, struct why *why);
+
+/*
  * The functions below log rate-limited warnings about corosync and its
  * messages.
  */

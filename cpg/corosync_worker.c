@@ -30,8 +30,7 @@ static const char *group_name;
 static struct {
 	int fd;
 	struct group *group;
-	struct votes *votes;
-	struct membership *membership;
+	int quorum_fd;
 	struct corosync_worker_event event;
 	struct moment beat;
 	/*
@@ -51,13 +50,9 @@ send_with_payload(
 		{ .iov_base = (void *)(uintptr_t)bytes, .iov_len = nbytes },
 	};
 	struct msghdr message = { .msg_iov = parts, .msg_iovlen = 2 };
-	ssize_t n;
 
 	us.event.kind = kind;
-	do
-		n = sendmsg(us.fd, &message, MSG_NOSIGNAL);
-	while (n < 0 && errno == EINTR);
-	if (n < 0)
+	if (TEMP_FAILURE_RETRY(sendmsg(us.fd, &message, MSG_NOSIGNAL)) < 0)
 		_exit(0); /* the keeper has ended */
 }
 
@@ -103,21 +98,14 @@ send_nodes(void)
 {
 	static struct corosync_worker_nodes nodes;
 
-	memset(&nodes, 0, sizeof(nodes));
-	nodes.has_cluster =
-	    votes_cluster(us.votes, nodes.cluster, sizeof(nodes.cluster));
-	while (nodes.nnodes < RING_MEMBERS_MAX &&
-	       votes_node_at(us.votes, nodes.nnodes,
-		   &nodes.nodes[nodes.nnodes].node,
-		   nodes.nodes[nodes.nnodes].name, sizeof(nodes.nodes[0].name)))
-		nodes.nnodes++;
+	votes_list_nodes(&nodes);
 	send_with_payload(COROSYNC_WORKER_NODES, &nodes, sizeof(nodes));
 }
 
 static void
 read_tally(bool with_list)
 {
-	if (!votes_read(us.votes, with_list, &us.event.tally, &us.event.why))
+	if (!votes_read(with_list, &us.event.tally, &us.event.why))
 		give_up();
 }
 
@@ -126,9 +114,8 @@ read_tally(bool with_list)
  * configured nodes is sent first, because it may have changed.
  */
 static void
-on_verdict(void *context, const struct verdict *verdict)
+on_verdict(const struct verdict *verdict)
 {
-	(void)context;
 	us.event.verdict = *verdict;
 	read_tally(true);
 	send_nodes();
@@ -149,7 +136,7 @@ beat(void)
 
 /*
  * Joins the group and opens the other connections to corosync. votes_open()
- * must precede membership_open(), whose first callback reads the votes.
+ * must precede votes_follow_quorum(), whose first callback reads the votes.
  */
 static void
 join_group(void)
@@ -161,13 +148,11 @@ join_group(void)
 	};
 
 	us.group = group_open(group_name, &listener, NULL, &us.event.why);
-	if (us.group == NULL)
+	if (us.group == NULL ||
+	    !votes_open(group_nodeid(us.group), &us.event.why))
 		give_up();
-	us.votes = votes_open(group_nodeid(us.group), &us.event.why);
-	if (us.votes == NULL)
-		give_up();
-	us.membership = membership_open(on_verdict, NULL, &us.event.why);
-	if (us.membership == NULL)
+	us.quorum_fd = votes_follow_quorum(on_verdict, &us.event.why);
+	if (us.quorum_fd < 0)
 		give_up();
 	us.event.node = group_nodeid(us.group);
 	send_event(COROSYNC_WORKER_JOINED);
@@ -200,7 +185,7 @@ set_expected_votes(const unsigned char *bytes, size_t nbytes)
 	if (nbytes != sizeof(nvotes))
 		return;
 	memcpy(&nvotes, bytes, sizeof(nvotes));
-	(void)votes_expect(us.votes, nvotes, &us.event.why);
+	(void)votes_expect(nvotes, &us.event.why);
 	beat();
 }
 
@@ -226,14 +211,13 @@ handle_order(void)
 }
 
 static void
-dispatch_corosync(struct pollfd *group, struct pollfd *membership)
+dispatch_corosync(struct pollfd *group, struct pollfd *quorum)
 {
 	if (group->revents != 0 && !group_dispatch(us.group, &us.event.why))
 		give_up();
-	if (membership->revents != 0 &&
-	    !membership_dispatch(us.membership, &us.event.why))
+	if (quorum->revents != 0 && !votes_dispatch(&us.event.why))
 		give_up();
-	if (group->revents != 0 || membership->revents != 0)
+	if (group->revents != 0 || quorum->revents != 0)
 		send_event(COROSYNC_WORKER_SETTLED);
 }
 
@@ -246,8 +230,7 @@ corosync_worker_main(int fd)
 		struct pollfd at[3] = {
 			{ .fd = us.nwaiting > 0 ? -1 : fd, .events = POLLIN },
 			{ .fd = group_fd(us.group), .events = POLLIN },
-			{ .fd = membership_fd(us.membership),
-			    .events = POLLIN },
+			{ .fd = us.quorum_fd, .events = POLLIN },
 		};
 		int64_t left = moment_left_ms(us.beat, moment_now());
 

@@ -15,7 +15,6 @@
 #include <sys/types.h>
 
 #include "cpg/group.h"
-#include "cpg/membership.h"
 #include "cpg/tally.h"
 #include "lib/why.h"
 #include "lib/worker.h"

@@ -72,17 +72,9 @@ ring_changed(cpg_handle_t handle, struct cpg_ring_id id, uint32_t nmembers,
 }
 
 static bool
-refused(struct why *why, const char *what, cs_error_t error)
-{
-	return why_fail(
-	    why, "corosync's process groups: %s: %s", what, cs_strerror(error));
-}
-
-static bool
 join(struct group *group, const char *name, struct why *why)
 {
 	struct cpg_name group_name;
-	cs_error_t error;
 	size_t length = strlen(name);
 
 	if (length >= sizeof(group_name.value))
@@ -92,11 +84,10 @@ join(struct group *group, const char *name, struct why *why)
 	memset(&group_name, 0, sizeof(group_name));
 	memcpy(group_name.value, name, length);
 	group_name.length = (uint32_t)length;
-	error = cpg_local_get(group->handle, &group->nodeid);
-	if (error != CS_OK)
-		return refused(why, "this node's id", error);
-	error = cpg_join(group->handle, &group_name);
-	return error == CS_OK || refused(why, "join", error);
+	return corosync_check(cpg_local_get(group->handle, &group->nodeid),
+		   "process groups: this node's id", why) &&
+	       corosync_check(cpg_join(group->handle, &group_name),
+		   "process groups: join", why);
 }
 
 static cs_error_t
@@ -160,12 +151,10 @@ group_fd(const struct group *group)
 bool
 group_dispatch(struct group *group, struct why *why)
 {
-	cs_error_t error = cpg_dispatch(group->handle, CS_DISPATCH_ALL);
-
-	/* A busy corosync returns TRY_AGAIN; the descriptor remains
-	 * readable. */
-	return error == CS_OK || error == CS_ERR_TRY_AGAIN ||
-	       refused(why, "dispatch", error);
+	/* If corosync is busy, the descriptor remains readable. */
+	return corosync_check_or_busy(
+	    cpg_dispatch(group->handle, CS_DISPATCH_ALL),
+	    "process groups: dispatch", why);
 }
 
 enum group_sent

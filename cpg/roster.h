@@ -27,10 +27,7 @@ struct wire_out;
 /* A node of corosync.conf. */
 struct roster_seat {
 	uint32_t node;
-	/*
-	 * The random number that identifies the node's records; 0: unknown, or
-	 * the node runs a GaussHA version before 0.7.0.
-	 */
+	/* The random number that identifies the node's records; 0: unknown. */
 	uint32_t installation;
 	/*
 	 * The node was added to the running cluster, and its keeper has not yet

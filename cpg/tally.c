@@ -30,23 +30,17 @@ find_option(const struct tally_facts *facts)
 const char *
 tally_option_text(enum tally_option option)
 {
-	switch (option) {
-	case TALLY_OPTION_TWO_NODE:
-		return "two_node";
-	case TALLY_OPTION_AUTO_TIE_BREAKER:
-		return "auto_tie_breaker";
-	case TALLY_OPTION_LAST_MAN_STANDING:
-		return "last_man_standing";
-	case TALLY_OPTION_ALLOW_DOWNSCALE:
-		return "allow_downscale";
-	case TALLY_OPTION_MASTER_WINS:
-		return "master_wins";
-	case TALLY_OPTION_DEVICE_VOTES:
-		return "a quorum device with more than one vote";
-	case TALLY_OPTION_NONE:
-		break;
-	}
-	return NULL;
+	static const char *const texts[] = {
+		[TALLY_OPTION_TWO_NODE] = "two_node",
+		[TALLY_OPTION_AUTO_TIE_BREAKER] = "auto_tie_breaker",
+		[TALLY_OPTION_LAST_MAN_STANDING] = "last_man_standing",
+		[TALLY_OPTION_ALLOW_DOWNSCALE] = "allow_downscale",
+		[TALLY_OPTION_MASTER_WINS] = "master_wins",
+		[TALLY_OPTION_DEVICE_VOTES] =
+		    "a quorum device with more than one vote",
+	};
+
+	return texts[option];
 }
 
 bool

@@ -15,9 +15,21 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "cpg/membership.h"
 #include "cpg/partition.h"
+#include "cpg/ring.h"
 #include "fencing/tolerance.h"
+
+/*
+ * The verdict of corosync's quorum service. It is valid only together with a
+ * CPG view of the same ring (ring.h): after a membership change the old verdict
+ * remains until the quorum device has voted.
+ */
+struct verdict {
+	struct ring ring;
+	bool quorate;
+	unsigned nmembers;
+	uint32_t members[RING_MEMBERS_MAX];
+};
 
 /* An option of votequorum that lets less than a majority act. */
 enum tally_option {

@@ -5,62 +5,24 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <corosync/quorum.h>
 #include <corosync/votequorum.h>
 
 #include "cpg/corosync_map.h"
 #include "cpg/corosync_service.h"
+#include "cpg/corosync_worker.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
-struct votes {
+static struct {
 	uint32_t nodeid;
 	votequorum_handle_t votequorum;
 	cmap_handle_t cmap;
-	bool is_listed; /* tally.voters is up to date */
+	quorum_handle_t quorum;
+	void (*on_verdict)(const struct verdict *verdict);
+	bool is_list_stale; /* tally.voters must be read again */
 	struct tally tally;
-};
-
-static bool
-refused(struct why *why, const char *what, cs_error_t error)
-{
-	return why_fail(why, "corosync's %s: %s", what, cs_strerror(error));
-}
-
-static void
-list_changed(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
-    const char *key, struct cmap_notify_value now,
-    struct cmap_notify_value before, void *context)
-{
-	struct votes *votes = context;
-
-	(void)handle;
-	(void)track;
-	(void)event;
-	(void)key;
-	(void)now;
-	(void)before;
-	votes->is_listed = false;
-}
-
-static bool
-open_map(struct votes *votes, struct why *why)
-{
-	const int32_t changes = CMAP_TRACK_ADD | CMAP_TRACK_DELETE |
-				CMAP_TRACK_MODIFY | CMAP_TRACK_PREFIX;
-	cmap_track_handle_t track;
-	cs_error_t error;
-
-	if (!corosync_map_open(CMAP_MAP_DEFAULT, &votes->cmap, why))
-		return false;
-	error = cmap_track_add(
-	    votes->cmap, "nodelist.", changes, list_changed, votes, &track);
-	if (error == CS_OK)
-		error = cmap_track_add(votes->cmap, "runtime.config.totem.",
-		    changes, list_changed, votes, &track);
-	if (error == CS_OK)
-		return true;
-	(void)cmap_finalize(votes->cmap);
-	return refused(why, "configuration map", error);
-}
+} votes = { .is_list_stale = true };
 
 static cs_error_t
 connect_votequorum(votequorum_handle_t *ret_handle, void *context)
@@ -71,30 +33,83 @@ connect_votequorum(votequorum_handle_t *ret_handle, void *context)
 	return votequorum_initialize(ret_handle, &no_callbacks);
 }
 
-struct votes *
+static bool
+track_list(const char *prefix, struct why *why)
+{
+	return corosync_check(
+	    corosync_map_track(votes.cmap, prefix, &votes.is_list_stale),
+	    "configuration map", why);
+}
+
+bool
 votes_open(uint32_t nodeid, struct why *why)
 {
-	static const struct corosync_service votequorum = { "votequorum",
+	static const struct corosync_service service = { "votequorum",
 		connect_votequorum, votequorum_fd_get, votequorum_finalize };
-	struct votes *votes = calloc(1, sizeof(*votes));
 
-	if (votes == NULL) {
-		why_set(
-		    why, "there is not enough memory to read corosync's votes");
-		return NULL;
-	}
-	votes->nodeid = nodeid;
-	if (corosync_service_open(&votequorum, NULL, &votes->votequorum, why) <
-	    0) {
-		free(votes);
-		return NULL;
-	}
-	if (!open_map(votes, why)) {
-		(void)votequorum_finalize(votes->votequorum);
-		free(votes);
-		return NULL;
-	}
-	return votes;
+	votes.nodeid = nodeid;
+	return corosync_service_open(&service, NULL, &votes.votequorum, why) >=
+		   0 &&
+	       corosync_map_open(CMAP_MAP_DEFAULT, &votes.cmap, why) &&
+	       track_list("nodelist.", why) &&
+	       track_list("runtime.config.totem.", why);
+}
+
+static void
+quorum_changed(quorum_handle_t handle, uint32_t quorate,
+    struct quorum_ring_id id, uint32_t nmembers, const uint32_t *members)
+{
+	struct verdict verdict = {
+		.ring = { .node = id.nodeid, .seq = id.seq },
+		.quorate = quorate != 0,
+	};
+
+	(void)handle;
+	for (uint32_t i = 0; i < nmembers && i < RING_MEMBERS_MAX; i++)
+		verdict.members[verdict.nmembers++] = members[i];
+	votes.on_verdict(&verdict);
+}
+
+static cs_error_t
+connect_quorum(quorum_handle_t *ret_handle, void *ret_type)
+{
+	static quorum_model_v1_data_t model = {
+		.model = QUORUM_MODEL_V1,
+		.quorum_notify_fn = quorum_changed,
+	};
+
+	return quorum_model_initialize(ret_handle, QUORUM_MODEL_V1,
+	    (quorum_model_data_t *)&model, ret_type, NULL);
+}
+
+int
+votes_follow_quorum(
+    void (*on_verdict)(const struct verdict *verdict), struct why *why)
+{
+	static const struct corosync_service service = { "quorum",
+		connect_quorum, quorum_fd_get, quorum_finalize };
+	uint32_t type = QUORUM_FREE;
+	int fd = corosync_service_open(&service, &type, &votes.quorum, why);
+
+	votes.on_verdict = on_verdict;
+	if (fd < 0)
+		return -1;
+	if (type != QUORUM_SET)
+		why_set(why,
+		    "corosync has no quorum provider: corosync.conf needs quorum.provider");
+	else if (corosync_check(quorum_trackstart(votes.quorum,
+				    CS_TRACK_CURRENT | CS_TRACK_CHANGES),
+		     "quorum service: follow", why))
+		return fd;
+	return -1;
+}
+
+bool
+votes_dispatch(struct why *why)
+{
+	return corosync_check_or_busy(
+	    quorum_dispatch(votes.quorum, CS_DISPATCH_ALL),
+	    "quorum service: dispatch", why);
 }
 
 /*
@@ -103,17 +118,17 @@ votes_open(uint32_t nodeid, struct why *why)
  * corosync's own defaults.
  */
 static void
-read_device(struct votes *votes, bool has_vote, struct tally *tally)
+read_device(bool has_vote, struct tally *tally)
 {
 	struct tolerance_cluster cluster = { .has_device_vote = has_vote };
 	char model[16];
 
 	corosync_map_timers(
-	    votes->cmap, &cluster.token_ms, &cluster.consensus_ms);
+	    votes.cmap, &cluster.token_ms, &cluster.consensus_ms);
 	if (corosync_map_text(
-		votes->cmap, model, sizeof(model), "quorum.device.model"))
+		votes.cmap, model, sizeof(model), "quorum.device.model"))
 		cluster.sync_timeout_ms = corosync_map_number(
-		    votes->cmap, 30000, "quorum.device.sync_timeout");
+		    votes.cmap, 30000, "quorum.device.sync_timeout");
 	tally->is_gateway = strcmp(model, "gateway") == 0;
 	cluster.is_gateway_pair = tally->is_gateway && tally->nvoters == 2;
 	tally->has_device = has_vote;
@@ -122,20 +137,20 @@ read_device(struct votes *votes, bool has_vote, struct tally *tally)
 
 /* Reads the configured nodes and their votes. */
 static bool
-read_voters(struct votes *votes, struct tally *tally, struct why *why)
+read_voters(struct tally *tally, struct why *why)
 {
 	uint32_t own;
 
 	tally->nvoters = 0;
-	if (!corosync_map_own_index(votes->cmap, &own, why))
+	if (!corosync_map_own_index(votes.cmap, &own, why))
 		return false;
 	for (unsigned i = 0; i < RING_MEMBERS_MAX; i++) {
-		uint32_t node = corosync_map_node_id(votes->cmap, i);
+		uint32_t node = corosync_map_node_id(votes.cmap, i);
 
 		if (node != 0)
 			tally->voters[tally->nvoters++] = (struct tally_voter){
 				.node = node,
-				.votes = corosync_map_number(votes->cmap, 1,
+				.votes = corosync_map_number(votes.cmap, 1,
 				    "nodelist.node.%u.quorum_votes", i),
 			};
 	}
@@ -143,29 +158,27 @@ read_voters(struct votes *votes, struct tally *tally, struct why *why)
 }
 
 bool
-votes_read(struct votes *votes, bool with_list, struct tally *ret_tally,
-    struct why *why)
+votes_read(bool with_list, struct tally *ret_tally, struct why *why)
 {
 	const unsigned casts = VOTEQUORUM_INFO_QDEVICE_REGISTERED |
 			       VOTEQUORUM_INFO_QDEVICE_ALIVE |
 			       VOTEQUORUM_INFO_QDEVICE_CAST_VOTE;
 	struct votequorum_info info;
 	struct tally_facts facts = { 0 };
-	cs_error_t error;
 
-	error = votequorum_getinfo(votes->votequorum, votes->nodeid, &info);
-	if (error != CS_OK)
-		return refused(why, "votequorum", error);
-	error = cmap_dispatch(votes->cmap, CS_DISPATCH_ALL);
-	if (error != CS_OK && error != CS_ERR_TRY_AGAIN)
-		return refused(why, "configuration map", error);
-	with_list |= !votes->is_listed;
-	if (with_list && !read_voters(votes, &votes->tally, why))
+	if (!corosync_check(
+		votequorum_getinfo(votes.votequorum, votes.nodeid, &info),
+		"votequorum", why) ||
+	    !corosync_check_or_busy(cmap_dispatch(votes.cmap, CS_DISPATCH_ALL),
+		"configuration map", why))
+		return false;
+	with_list |= votes.is_list_stale;
+	if (with_list && !read_voters(&votes.tally, why))
 		return false;
 	facts.has_device = info.qdevice_votes > 0;
-	if (with_list || facts.has_device != votes->tally.has_device)
-		read_device(votes, facts.has_device, &votes->tally);
-	votes->is_listed = true;
+	if (with_list || facts.has_device != votes.tally.has_device)
+		read_device(facts.has_device, &votes.tally);
+	votes.is_list_stale = false;
 	facts.quorum = info.quorum;
 	facts.expected = info.highest_expected;
 	facts.present = info.total_votes;
@@ -177,46 +190,41 @@ votes_read(struct votes *votes, bool with_list, struct tally *ret_tally,
 	    info.flags & VOTEQUORUM_INFO_LAST_MAN_STANDING;
 	facts.allow_downscale = info.flags & VOTEQUORUM_INFO_ALLOW_DOWNSCALE;
 	facts.master_wins = info.flags & VOTEQUORUM_INFO_QDEVICE_MASTER_WINS;
-	*ret_tally = votes->tally;
+	*ret_tally = votes.tally;
 	tally_count(ret_tally, &facts);
 	return true;
 }
 
 bool
-votes_expect(struct votes *votes, unsigned n, struct why *why)
+votes_expect(unsigned n, struct why *why)
 {
-	cs_error_t error = votequorum_setexpected(votes->votequorum, n);
-
-	return error == CS_OK || refused(why, "votequorum", error);
+	return corosync_check(
+	    votequorum_setexpected(votes.votequorum, n), "votequorum", why);
 }
 
-/* Skips the gaps that removed nodes leave in the nodelist. */
-bool
-votes_node_at(struct votes *votes, unsigned i, uint32_t *ret_node,
-    char *ret_name, size_t size)
+void
+votes_list_nodes(struct corosync_worker_nodes *ret_nodes)
 {
-	for (unsigned index = 0; index < RING_MEMBERS_MAX; index++) {
-		*ret_node = corosync_map_node_id(votes->cmap, index);
-		if (*ret_node == 0 || i-- > 0)
-			continue;
-		return corosync_map_text(votes->cmap, ret_name, size,
-			   "nodelist.node.%u.name", index) ||
-		       corosync_map_text(votes->cmap, ret_name, size,
-			   "nodelist.node.%u.ring0_addr", index);
-	}
-	return false;
-}
-
-bool
-votes_cluster(struct votes *votes, char *ret_name, size_t size)
-{
-	char *name = NULL;
+	char *cluster = NULL;
 	cs_error_t error =
-	    cmap_get_string(votes->cmap, "totem.cluster_name", &name);
+	    cmap_get_string(votes.cmap, "totem.cluster_name", &cluster);
 
-	if (error != CS_OK && error != CS_ERR_NOT_EXIST)
-		return false;
-	snprintf(ret_name, size, "%s", error == CS_OK ? name : "");
-	free(name);
-	return true;
+	memset(ret_nodes, 0, sizeof(*ret_nodes));
+	ret_nodes->has_cluster = error == CS_OK || error == CS_ERR_NOT_EXIST;
+	TEXT_COPY(ret_nodes->cluster, error == CS_OK ? cluster : "");
+	free(cluster);
+	for (unsigned i = 0; i < RING_MEMBERS_MAX; i++) {
+		uint32_t node = corosync_map_node_id(votes.cmap, i);
+		char *name = ret_nodes->nodes[ret_nodes->nnodes].name;
+		size_t size = sizeof(ret_nodes->nodes[0].name);
+
+		if (node == 0) /* a gap that a removed node has left */
+			continue;
+		if (!corosync_map_text(
+			votes.cmap, name, size, "nodelist.node.%u.name", i) &&
+		    !corosync_map_text(votes.cmap, name, size,
+			"nodelist.node.%u.ring0_addr", i))
+			return;
+		ret_nodes->nodes[ret_nodes->nnodes++].node = node;
+	}
 }

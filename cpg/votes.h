@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * votes.h - the configured nodes and their votes, the votes of the quorum
- * device, and the timeouts from which the lease is calculated. The only file of
- * the keeper that uses libvotequorum and libcmap. Every call blocks while
- * corosync does not answer, so only the corosync worker may use it
- * (corosync_worker.h).
+ * votes.h - the quorum, the configured nodes and their votes, the votes of the
+ * quorum device, and the timeouts from which the lease is calculated.
+ *
+ * Every call blocks while corosync does not answer, so only the corosync worker
+ * may use it (corosync_worker.h). The connections last as long as that process,
+ * which ends after any failure.
  */
 #ifndef CPG_VOTES_H
 #define CPG_VOTES_H
@@ -15,11 +16,20 @@
 
 #include "cpg/tally.h"
 
-struct votes;
+struct corosync_worker_nodes;
 struct why;
 
-/* Returns NULL with the reason in why if corosync does not run. */
-struct votes *votes_open(uint32_t nodeid, struct why *why);
+/* Returns false with the reason in why if corosync does not run. */
+bool votes_open(uint32_t nodeid, struct why *why);
+
+/*
+ * Connects to the quorum service, and returns its descriptor or -1. When that
+ * is readable, votes_dispatch() calls on_verdict(), the first time with the
+ * present verdict. It returns false if corosync has ended.
+ */
+int votes_follow_quorum(
+    void (*on_verdict)(const struct verdict *verdict), struct why *why);
+bool votes_dispatch(struct why *why);
 
 /*
  * Reads the vote counts, which takes some tens of microseconds if corosync
@@ -28,20 +38,14 @@ struct votes *votes_open(uint32_t nodeid, struct why *why);
  * changed, because a reload that removes absent nodes causes no notification.
  * Returns false if corosync has ended.
  */
-bool votes_read(struct votes *votes, bool with_list, struct tally *ret_tally,
-    struct why *why);
+bool votes_read(bool with_list, struct tally *ret_tally, struct why *why);
 
 /* Sets the number of expected votes on all nodes that are present. Corosync
  * raises it again when more votes are present. */
-bool votes_expect(struct votes *votes, unsigned n, struct why *why);
+bool votes_expect(unsigned n, struct why *why);
 
-/* Gets the i-th node in the nodelist, with its name or, if it has none, its
- * first address. Returns false if there are fewer nodes. */
-bool votes_node_at(struct votes *votes, unsigned i, uint32_t *ret_node,
-    char *ret_name, size_t size);
-
-/* Gets the cluster's name in corosync.conf, "" if it has none. Returns false if
- * corosync does not answer. */
-bool votes_cluster(struct votes *votes, char *ret_name, size_t size);
+/* Gets the cluster's name, and each node with its name or, if it has none, its
+ * first address. */
+void votes_list_nodes(struct corosync_worker_nodes *ret_nodes);
 
 #endif

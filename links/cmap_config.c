@@ -25,12 +25,14 @@
  * not be resolved. */
 struct resolved {
 	char name[CONFIG_VALUE_MAX];
-	struct address address;
+	struct ip address;
 };
 
 struct cmap_config {
 	cmap_handle_t cmap;
 	corosync_cfg_handle_t cfg;
+	bool has_stats; /* `stats` is opened at its first use */
+	cmap_handle_t stats;
 	/* The number of cmap key prefixes whose changes corosync reports. */
 	unsigned ntracked;
 	bool has_changed;
@@ -75,6 +77,8 @@ cmap_config_close(struct cmap_config *cmap)
 {
 	if (cmap == NULL)
 		return;
+	if (cmap->has_stats)
+		(void)cmap_finalize(cmap->stats);
 	(void)corosync_cfg_finalize(cmap->cfg);
 	(void)cmap_finalize(cmap->cmap);
 	free(cmap);
@@ -86,7 +90,7 @@ cmap_config_close(struct cmap_config *cmap)
  */
 static void
 ask_addresses(const struct cmap_config *cmap, uint32_t id,
-    struct address ret_reported[CONFIG_ADDRESSES_MAX])
+    struct ip ret_reported[CONFIG_ADDRESSES_MAX])
 {
 	corosync_cfg_node_address_t found[CONFIG_ADDRESSES_MAX];
 	int n = 0;
@@ -132,13 +136,13 @@ static void
 read_addresses(
     struct cmap_config *cmap, unsigned index, struct config_node *node)
 {
-	struct address reported[CONFIG_ADDRESSES_MAX];
+	struct ip reported[CONFIG_ADDRESSES_MAX];
 	unsigned nlinks = 0;
 
 	ask_addresses(cmap, node->id, reported);
 	for (unsigned link = 0; link < CONFIG_ADDRESSES_MAX; link++) {
 		char name[CONFIG_VALUE_MAX];
-		struct address address;
+		struct ip address;
 		const struct resolved *found = NULL;
 
 		(void)corosync_map_text(cmap->cmap, name, sizeof(name),
@@ -162,7 +166,7 @@ static void
 read_name(
     const struct cmap_config *cmap, unsigned index, struct config_node *node)
 {
-	struct address address;
+	struct ip address;
 
 	(void)corosync_map_text(cmap->cmap, node->name, sizeof(node->name),
 	    "nodelist.node.%u.name", index);
@@ -170,7 +174,7 @@ read_name(
 		return;
 	(void)corosync_map_text(cmap->cmap, node->name, sizeof(node->name),
 	    "nodelist.node.%u.ring0_addr", index);
-	if (link_address_parse(node->name, &address))
+	if (ip_parse(node->name, &address))
 		node->name[0] = '\0';
 }
 
@@ -292,37 +296,18 @@ cmap_config_read(
 	return true;
 }
 
-static void
-on_change(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
-    const char *key, struct cmap_notify_value now,
-    struct cmap_notify_value before, void *context)
-{
-	struct cmap_config *cmap = context;
-
-	(void)handle;
-	(void)track;
-	(void)event;
-	(void)key;
-	(void)now;
-	(void)before;
-	cmap->has_changed = true;
-}
-
 bool
 cmap_config_has_changed(struct cmap_config *cmap)
 {
 	static const char *const prefixes[] = { "nodelist.", "quorum.",
 		"totem.", "runtime.config." };
 	const unsigned n = sizeof(prefixes) / sizeof(prefixes[0]);
-	const int32_t changes = CMAP_TRACK_ADD | CMAP_TRACK_DELETE |
-				CMAP_TRACK_MODIFY | CMAP_TRACK_PREFIX;
-	cmap_track_handle_t track;
 	cs_error_t error;
 
 	cmap->has_changed = cmap->ntracked < n;
 	while (cmap->ntracked < n &&
-	       cmap_track_add(cmap->cmap, prefixes[cmap->ntracked], changes,
-		   on_change, cmap, &track) == CS_OK)
+	       corosync_map_track(cmap->cmap, prefixes[cmap->ntracked],
+		   &cmap->has_changed) == CS_OK)
 		cmap->ntracked++;
 	error = cmap_dispatch(cmap->cmap, CS_DISPATCH_ALL);
 	return cmap->has_changed ||
@@ -337,4 +322,101 @@ cmap_config_read_once(struct config *ret_config, struct why *why)
 
 	cmap_config_close(cmap);
 	return done;
+}
+
+/* The state of the ring. */
+
+#define TOKEN_MS   3000 /* corosync's own defaults */
+#define FIRST_PORT 5405
+
+static bool
+has_links(cmap_handle_t config)
+{
+	char transport[16];
+
+	return !corosync_map_text(
+		   config, transport, sizeof(transport), "totem.transport") ||
+	       strcmp(transport, "knet") == 0;
+}
+
+/* Returns true if corosync has a link with this number. The numbers may have
+ * gaps, and need not start at 0. */
+static bool
+has_link(cmap_handle_t config, unsigned link)
+{
+	char address[CONFIG_VALUE_MAX];
+
+	return corosync_map_text(config, address, sizeof(address),
+	    "nodelist.node.0.ring%u_addr", link);
+}
+
+void
+cmap_read_ring_shape(struct cmap_config *cmap, struct ring_shape *ret_shape)
+{
+	memset(ret_shape, 0, sizeof(*ret_shape));
+	ret_shape->has_links = has_links(cmap->cmap);
+	ret_shape->token_ms = corosync_map_number(
+	    cmap->cmap, TOKEN_MS, "runtime.config.totem.token");
+	for (unsigned link = 0; link < CONFIG_ADDRESSES_MAX; link++) {
+		if (!has_link(cmap->cmap, link))
+			continue;
+		ret_shape->ports[ret_shape->nlinks] =
+		    (uint16_t)corosync_map_number(cmap->cmap, FIRST_PORT + link,
+			"totem.interface.%u.mcastport", link);
+		ret_shape->links[ret_shape->nlinks++] = link;
+	}
+}
+
+static uint32_t
+find_linked(cmap_handle_t stats, const struct config *config,
+    const struct ring_shape *shape)
+{
+	uint32_t linked = 0;
+
+	for (unsigned i = 0; i < config_count(config); i++)
+		for (unsigned j = 0; j < shape->nlinks; j++)
+			if (corosync_map_number(stats, 0,
+				"stats.knet.node%u.link%u.connected",
+				config->nodes[i].id, shape->links[j]) != 0)
+				linked |= UINT32_C(1) << i;
+	return linked;
+}
+
+bool
+cmap_read_ring_state(struct cmap_config *cmap, const struct config *config,
+    const struct ring_shape *shape, struct ring_state *ret_state)
+{
+	uint64_t silent_ms;
+
+	memset(ret_state, 0, sizeof(*ret_state));
+	if (!cmap->has_stats)
+		cmap->has_stats =
+		    corosync_map_open(CMAP_MAP_STATS, &cmap->stats, NULL);
+	if (!cmap->has_stats ||
+	    cmap_get_uint64(cmap->stats,
+		"stats.srp.time_since_token_last_received",
+		&silent_ms) != CS_OK ||
+	    cmap_get_uint64(cmap->stats, "stats.srp.gather_entered",
+		&ret_state->gathers) != CS_OK)
+		return false;
+	(void)cmap_get_uint64(
+	    cmap->stats, "stats.srp.mcast_retx", &ret_state->retransmits);
+	ret_state->silent_ms = (unsigned)silent_ms;
+	ret_state->linked = find_linked(cmap->stats, config, shape);
+	return true;
+}
+
+uint32_t
+cmap_read_ring_members(struct cmap_config *cmap, const struct config *config)
+{
+	uint32_t members = 0;
+
+	for (unsigned i = 0; i < config_count(config); i++) {
+		char status[16];
+
+		(void)corosync_map_text(cmap->cmap, status, sizeof(status),
+		    "runtime.members.%u.status", config->nodes[i].id);
+		members |= (uint32_t)(strcmp(status, "joined") == 0) << i;
+	}
+	return members;
 }

@@ -7,24 +7,12 @@
 #include <string.h>
 #include <sys/socket.h>
 
-bool
-link_address_parse(const char *text, struct address *ret_address)
-{
-	struct address address = { .family = AF_INET };
+#include "lib/ip.h"
 
-	if (inet_pton(AF_INET, text, address.bytes) != 1) {
-		address.family = AF_INET6;
-		if (inet_pton(AF_INET6, text, address.bytes) != 1)
-			return false;
-	}
-	*ret_address = address;
-	return true;
-}
-
-struct address
+struct ip
 link_address_of(const struct sockaddr_storage *at)
 {
-	struct address address = { .family = at->ss_family };
+	struct ip address = { .family = at->ss_family };
 
 	if (at->ss_family == AF_INET)
 		memcpy(address.bytes,
@@ -37,11 +25,30 @@ link_address_of(const struct sockaddr_storage *at)
 	return address;
 }
 
-bool
-link_address_read(const char *text, bool is_first,
-    const struct address *reported, struct address *ret_address)
+socklen_t
+link_address_to(
+    const struct ip *address, uint16_t port, struct sockaddr_storage *at)
 {
-	if (link_address_parse(text, ret_address))
+	struct sockaddr_in *in = (struct sockaddr_in *)at;
+	struct sockaddr_in6 *in6 = (struct sockaddr_in6 *)at;
+
+	memset(at, 0, sizeof(*at));
+	at->ss_family = (sa_family_t)address->family;
+	if (address->family == AF_INET) {
+		in->sin_port = htons(port);
+		memcpy(&in->sin_addr, address->bytes, sizeof(in->sin_addr));
+		return sizeof(*in);
+	}
+	in6->sin6_port = htons(port);
+	memcpy(&in6->sin6_addr, address->bytes, sizeof(in6->sin6_addr));
+	return sizeof(*in6);
+}
+
+bool
+link_address_read(const char *text, bool is_first, const struct ip *reported,
+    struct ip *ret_address)
+{
+	if (ip_parse(text, ret_address))
 		return true;
 	*ret_address = *reported;
 	return is_first && reported->family != 0;
@@ -68,7 +75,7 @@ only_family(const char *ip_version)
 
 bool
 link_address_resolve(
-    const char *name, const char *ip_version, struct address *ret_address)
+    const char *name, const char *ip_version, struct ip *ret_address)
 {
 	const struct addrinfo hints = { .ai_family = only_family(ip_version),
 		.ai_socktype = SOCK_DGRAM };
@@ -89,51 +96,15 @@ link_address_resolve(
 	return ret_address->family != 0;
 }
 
-static bool
-has_same_addresses(const struct config_node *a, const struct config_node *b)
-{
-	if (a->naddresses != b->naddresses)
-		return false;
-	for (unsigned i = 0; i < a->naddresses; i++)
-		if (a->addresses[i].family != b->addresses[i].family ||
-		    memcmp(a->addresses[i].bytes, b->addresses[i].bytes,
-			sizeof(a->addresses[i].bytes)) != 0)
-			return false;
-	return true;
-}
-
-static bool
-has_same_nodes(const struct config *a, const struct config *b)
-{
-	if (a->nnodes != b->nnodes || a->self != b->self)
-		return false;
-	for (unsigned i = 0; i < a->nnodes && i < CONFIG_NODES_MAX; i++)
-		if (a->nodes[i].id != b->nodes[i].id ||
-		    a->nodes[i].votes != b->nodes[i].votes ||
-		    strcmp(a->nodes[i].name, b->nodes[i].name) != 0 ||
-		    !has_same_addresses(&a->nodes[i], &b->nodes[i]))
-			return false;
-	return true;
-}
-
-static bool
-has_same_rows(const struct config *a, const struct config *b)
-{
-	if (a->nrows != b->nrows)
-		return false;
-	for (unsigned i = 0; i < a->nrows; i++)
-		if (strcmp(a->rows[i].name, b->rows[i].name) != 0 ||
-		    strcmp(a->rows[i].value, b->rows[i].value) != 0)
-			return false;
-	return true;
-}
-
 bool
 config_equal(const struct config *a, const struct config *b)
 {
 	return a->has_device == b->has_device &&
-	       a->device_votes == b->device_votes && has_same_nodes(a, b) &&
-	       has_same_rows(a, b) &&
+	       a->device_votes == b->device_votes && a->self == b->self &&
+	       a->nnodes == b->nnodes &&
+	       memcmp(a->nodes, b->nodes, sizeof(a->nodes)) == 0 &&
+	       a->nrows == b->nrows &&
+	       memcmp(a->rows, b->rows, sizeof(a->rows)) == 0 &&
 	       strcmp(a->not_exclusive, b->not_exclusive) == 0 &&
 	       a->waits_for_all == b->waits_for_all &&
 	       a->timeout_ms == b->timeout_ms &&
@@ -145,7 +116,7 @@ config_equal(const struct config *a, const struct config *b)
 unsigned
 config_index(const struct config *config, uint32_t id)
 {
-	for (unsigned i = 0; i < config->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(config); i++)
 		if (config->nodes[i].id == id)
 			return i;
 	return CONFIG_NODES_MAX;
@@ -153,14 +124,13 @@ config_index(const struct config *config, uint32_t id)
 
 bool
 config_has_address(
-    const struct config *config, uint32_t id, const struct address *address)
+    const struct config *config, uint32_t id, const struct ip *address)
 {
 	unsigned i = config_index(config, id);
 
 	for (unsigned j = 0;
 	     i < CONFIG_NODES_MAX && j < config->nodes[i].naddresses; j++)
-		if (memcmp(&config->nodes[i].addresses[j], address,
-			sizeof(*address)) == 0)
+		if (ip_equal(&config->nodes[i].addresses[j], address))
 			return true;
 	return false;
 }

@@ -8,23 +8,16 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <sys/socket.h>
 
-struct sockaddr_storage;
-
-/* family is AF_INET or AF_INET6; 0 if there is no address. */
-struct address {
-	int family;
-	uint8_t bytes[16]; /* in network order; IPv4 uses the first four */
-};
-
-/*
- * Parses an address such as "10.99.0.1". Returns false if the text is not an IP
- * address.
- */
-bool link_address_parse(const char *text, struct address *ret_address);
+#include "lib/ip.h"
 
 /* Converts a socket address. family is 0 if it is neither IPv4 nor IPv6. */
-struct address link_address_of(const struct sockaddr_storage *at);
+struct ip link_address_of(const struct sockaddr_storage *at);
+
+/* Fills in a socket address, and returns its length. */
+socklen_t link_address_to(
+    const struct ip *address, uint16_t port, struct sockaddr_storage *at);
 
 /*
  * The functions below find the address of a node on one of corosync's links.
@@ -39,12 +32,12 @@ struct address link_address_of(const struct sockaddr_storage *at);
  * first link is reliable. Returns false if the name must be resolved.
  */
 bool link_address_read(const char *text, bool is_first,
-    const struct address *reported, struct address *ret_address);
+    const struct ip *reported, struct ip *ret_address);
 
 /* Resolves a host name as corosync does. ip_version is the option
  * totem.ip_version; "" for its default. Blocks. */
 bool link_address_resolve(
-    const char *name, const char *ip_version, struct address *ret_address);
+    const char *name, const char *ip_version, struct ip *ret_address);
 
 #define CONFIG_NODES_MAX     16
 #define CONFIG_ADDRESSES_MAX 8 /* one for each of corosync's links */
@@ -57,7 +50,7 @@ struct config_node {
 	char name[CONFIG_NAME_MAX]; /* from corosync.conf; "" if it has none */
 	unsigned votes;
 	unsigned naddresses;
-	struct address addresses[CONFIG_ADDRESSES_MAX];
+	struct ip addresses[CONFIG_ADDRESSES_MAX];
 };
 
 struct config_row {
@@ -65,6 +58,7 @@ struct config_row {
 	char value[CONFIG_VALUE_MAX];
 };
 
+/* Unused entries, and the bytes after each text, are zero. */
 struct config {
 	bool has_device; /* a quorum device of CONFIG_MODEL is configured */
 	unsigned device_votes;
@@ -90,13 +84,21 @@ struct config {
 	char key_file[CONFIG_VALUE_MAX]; /* "": corosync's default */
 };
 
+/* Returns the number of entries in nodes[]. */
+static inline unsigned
+config_count(const struct config *config)
+{
+	return config->nnodes < CONFIG_NODES_MAX ? config->nnodes
+						 : CONFIG_NODES_MAX;
+}
+
 /* Returns the index in nodes[] of the node with this id, or CONFIG_NODES_MAX if
  * there is none. */
 unsigned config_index(const struct config *config, uint32_t id);
 
 /* Returns true if this is an address of the node with this id. */
 bool config_has_address(
-    const struct config *config, uint32_t id, const struct address *address);
+    const struct config *config, uint32_t id, const struct ip *address);
 
 /* Returns true if the configuration lists exactly these nodes, in this
  * order. */

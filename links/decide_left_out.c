@@ -69,10 +69,8 @@ void
 link_service_set_nodes(
     struct service_time *time, const struct config *config, struct moment now)
 {
-	unsigned nkept = 0, n = config->nnodes;
+	unsigned nkept = 0, n = config_count(config);
 
-	if (n > CONFIG_NODES_MAX)
-		n = CONFIG_NODES_MAX;
 	for (unsigned i = 0; i < time->nnodes; i++)
 		nkept += config_index(config, time->nodes[i]) < n;
 	if (nkept * 2 <= time->nnodes)

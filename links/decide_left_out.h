@@ -43,10 +43,7 @@ struct left_out_facts {
 	 * The other node's list contains the primary that this node saw last.
 	 */
 	bool has_our_primary;
-	/*
-	 * The other node's GaussHA version records removed nodes, and it has no
-	 * record of removing this node.
-	 */
+	/* The other node's roster has no record of removing this node. */
 	bool has_other_no_removal;
 	/* The other node has removed this node, but not the other way round. */
 	bool is_only_self_removed;

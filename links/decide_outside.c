@@ -185,21 +185,6 @@ add_alive(
 }
 
 /*
- * Returns true if all living nodes report whether their long packets arrive.
- * GaussHA versions before 0.6.0 do not; they also ignore paths that lose long
- * packets, and the member `awaited` of a heartbeat.
- */
-static bool
-do_all_report_sizes(const struct heartbeats *heartbeats, uint32_t alive)
-{
-	for (unsigned i = 0; i < heartbeats->nnodes; i++)
-		if ((alive >> i & 1) != 0 &&
-		    !heartbeats->nodes[i].heartbeat.sizes.is_reported)
-			return false;
-	return true;
-}
-
-/*
  * Returns true while any living node is still measuring the MTU of a path.
  * Until all results are in, the first result may blame the wrong end of the
  * path.
@@ -251,8 +236,6 @@ void
 outside_facts_gather(const struct link_watch *watch, struct moment now,
     struct outside_facts *ret_facts)
 {
-	bool all_report = true;
-
 	*ret_facts = (struct outside_facts){ .nnodes = watch->heartbeats.nnodes,
 		.alive = heartbeats_alive(&watch->heartbeats, now),
 		.outside = watch->outside };
@@ -264,21 +247,9 @@ outside_facts_gather(const struct link_watch *watch, struct moment now,
 		    votes_of_node(watch, &watch->corosync.config.nodes[i]);
 		ret_facts->deaf[i] = heartbeat->deaf;
 		ret_facts->hears[i] = heartbeat->hears;
-		if ((ret_facts->alive >> i & 1) == 0)
-			continue;
-		add_alive(heartbeat, i, ret_facts);
-		all_report &= heartbeat->reports_fitness;
+		if ((ret_facts->alive >> i & 1) != 0)
+			add_alive(heartbeat, i, ret_facts);
 	}
-	/*
-	 * An older GaussHA version ignores which nodes cannot acknowledge
-	 * commits (`unfit`), and which former primaries a promotion needs
-	 * (`awaited`). All nodes must keep the same nodes out of the ring, so
-	 * ignore these facts here too while such a version runs.
-	 */
-	if (!all_report)
-		ret_facts->unfit = 0;
-	if (!do_all_report_sizes(&watch->heartbeats, ret_facts->alive))
-		ret_facts->awaited = 0;
-	else if (!is_measuring(&watch->heartbeats, ret_facts->alive))
+	if (!is_measuring(&watch->heartbeats, ret_facts->alive))
 		add_blocked(watch, ret_facts);
 }

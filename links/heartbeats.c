@@ -94,16 +94,8 @@ heartbeats_record(struct heartbeats *heartbeats, unsigned index,
 		node->heartbeat = *heartbeat;
 		node->at = now;
 	}
-	if (!is_direct || heartbeat->epoch != node->heartbeat.epoch)
-		return;
-	count_direct(node, heartbeat->number);
-	/*
-	 * Take the findings about long packets from the direct message, because
-	 * an older GaussHA version may have forwarded the same status without
-	 * them.
-	 */
-	if (heartbeat->number == node->heartbeat.number)
-		node->heartbeat.sizes = heartbeat->sizes;
+	if (is_direct && heartbeat->epoch == node->heartbeat.epoch)
+		count_direct(node, heartbeat->number);
 }
 
 /*

@@ -25,7 +25,7 @@
 
 /* A node's findings about the long packets that it sends (path_probes.h). */
 struct heartbeat_sizes {
-	/* False before GaussHA 0.6.0, which neither sends nor echoes probes. */
+	/* Always set: without it, GaussHA 0.8.0 would not probe this node. */
 	bool is_reported;
 	/* The node's corosync retransmits without success. */
 	bool is_stalled;
@@ -62,7 +62,7 @@ struct heartbeat {
 	/* For a while, a database on the node has been down or waiting for a
 	 * rebuild, so it could not acknowledge a commit. */
 	bool is_unfit;
-	/* is_unfit is valid; GaussHA versions before 0.4.7 do not send it. */
+	/* Always set: without it, GaussHA 0.8.0 would ignore is_unfit. */
 	bool reports_fitness;
 	/* The living nodes from which the sender receives nothing. */
 	uint32_t deaf;
@@ -72,8 +72,7 @@ struct heartbeat {
 	uint32_t outside;
 	/*
 	 * A set with at most one node: a former primary, without which a
-	 * database cannot be promoted. GaussHA versions before 0.6.0 ignore
-	 * this field.
+	 * database cannot be promoted.
 	 */
 	uint32_t awaited;
 	struct heartbeat_sizes sizes;

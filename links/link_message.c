@@ -24,45 +24,10 @@ link_nonce_renew(
 	freshness->asked = now;
 }
 
-static bool
-has_numbers(const struct freshness_numbers *numbers)
-{
-	return numbers->question != 0 || numbers->answer != 0;
-}
-
-/* Returns the sender's index in repliers. If it is not there, returns the last
- * index, which belongs to the sender that was heard longest ago. */
-static unsigned
-find_replier(const struct freshness *freshness, uint32_t sender)
-{
-	unsigned i = 0;
-
-	while (
-	    i < FRESHNESS_SENDERS_MAX - 1 && freshness->repliers[i] != sender)
-		i++;
-	return i;
-}
-
-void
-link_nonce_note_sender(struct freshness *freshness, uint32_t sender,
-    const struct freshness_numbers *numbers)
-{
-	uint32_t *repliers = freshness->repliers;
-
-	if (!has_numbers(numbers))
-		return;
-	memmove(repliers + 1, repliers,
-	    find_replier(freshness, sender) * sizeof(repliers[0]));
-	repliers[0] = sender;
-}
-
 bool
-link_message_is_fresh(const struct freshness *freshness, uint32_t sender,
-    const struct freshness_numbers *numbers)
+link_message_is_fresh(
+    const struct freshness *freshness, const struct freshness_numbers *numbers)
 {
-	if (!has_numbers(numbers))
-		return freshness->repliers[find_replier(freshness, sender)] !=
-		       sender;
 	return numbers->answer != 0 &&
 	       (numbers->answer == freshness->question ||
 		   numbers->answer == freshness->former);
@@ -247,7 +212,7 @@ get_heartbeat(struct wire_in *in, struct heartbeat *heartbeat)
 
 /*
  * Reads the lease request and the replies. This block is missing if the sender
- * had neither, and in messages of GaussHA versions before 0.4.3.
+ * had neither.
  */
 static bool
 get_lease(struct wire_in *in, struct lease_direct_message *lease)
@@ -263,7 +228,6 @@ get_lease(struct wire_in *in, struct lease_direct_message *lease)
 	return block.ok;
 }
 
-/* Reads the nonces, which GaussHA versions before 0.5.0 do not send. */
 static bool
 get_numbers(struct wire_in *in, struct freshness_numbers *numbers)
 {

@@ -26,12 +26,7 @@
  * number. Every second a node chooses a new question.
  */
 
-#define FRESHNESS_SENDERS_MAX 32
-
-/*
- * The nonces that protect a message against replay. Both are 0 if the sender
- * runs a GaussHA version before 0.5.0.
- */
+/* The nonces that protect a message against replay. */
 struct freshness_numbers {
 	uint64_t question;
 	/*
@@ -46,8 +41,6 @@ struct freshness {
 	/* The present and the previous nonce; a reply to either is accepted. */
 	uint64_t question, former;
 	struct moment asked;
-	/* The nodes that have sent nonces, the most recent sender first. */
-	uint32_t repliers[FRESHNESS_SENDERS_MAX];
 };
 
 bool link_nonce_is_due(const struct freshness *freshness, struct moment now);
@@ -56,24 +49,18 @@ bool link_nonce_is_due(const struct freshness *freshness, struct moment now);
 void link_nonce_renew(
     struct freshness *freshness, uint64_t random, struct moment now);
 
-/* Records which senders support replay protection. Must be called for
- * every received message. */
-void link_nonce_note_sender(struct freshness *freshness, uint32_t sender,
-    const struct freshness_numbers *numbers);
-
 /*
  * Returns true if the message repeats a recent nonce of this node, so that it
- * is not a replay. A message without nonces is accepted if its sender has never
- * sent any, because that sender runs an older GaussHA version.
+ * is not a replay.
  */
-bool link_message_is_fresh(const struct freshness *freshness, uint32_t sender,
-    const struct freshness_numbers *numbers);
+bool link_message_is_fresh(
+    const struct freshness *freshness, const struct freshness_numbers *numbers);
 
 #define LINK_MESSAGE_BYTES_MAX 1024
 
 /*
  * The random numbers that identify the sender's cluster and its stored records
- * (cpg/roster.h); all zeros before GaussHA 0.7.0.
+ * (cpg/roster.h).
  */
 struct link_identity {
 	uint32_t cluster, installation;

@@ -19,87 +19,6 @@
 #define OPEN_MS 1000 /* between two attempts to connect */
 #define READ_MS 2000 /* between two reads of the configuration */
 
-/*
- * The child reads from corosync what is needed to watch the links between the
- * nodes. It reconnects when corosync returns, and blocks while corosync does
- * not answer.
- */
-
-/* The child's connections to corosync. Must be zeroed before the first use. */
-struct link_corosync {
-	struct cmap_config *cmap;
-	struct ring_state_source *source; /* NULL: not connected */
-	struct moment opened; /* time of the last attempt to connect */
-	struct link_report report;
-};
-
-static void
-disconnect_corosync(struct link_corosync *corosync)
-{
-	cmap_config_close(corosync->cmap);
-	ring_state_close(corosync->source);
-	corosync->cmap = NULL;
-	corosync->source = NULL;
-}
-
-static bool
-connect_corosync(struct link_corosync *corosync, struct moment now)
-{
-	struct why why;
-
-	if (corosync->source != NULL)
-		return true;
-	if (moment_between_ms(corosync->opened, now) < OPEN_MS)
-		return false;
-	corosync->opened = now;
-	corosync->cmap = cmap_config_open(&why);
-	if (corosync->cmap != NULL)
-		corosync->source = ring_state_open(&why);
-	if (corosync->source == NULL) {
-		disconnect_corosync(corosync);
-		return false;
-	}
-	corosync->report.read = MOMENT_UNSET;
-	corosync->report.turn++;
-	return true;
-}
-
-static bool
-read_config(struct link_corosync *corosync, struct moment now)
-{
-	static struct config config;
-	struct link_report *report = &corosync->report;
-	struct why why;
-
-	if (moment_between_ms(report->read, now) < READ_MS)
-		return true;
-	report->read = now;
-	if (!cmap_config_read(corosync->cmap, &config, &why))
-		return false;
-	report->turn += !config_equal(&config, &report->config);
-	report->config = config;
-	ring_state_read_shape(corosync->source, &report->shape);
-	return true;
-}
-
-/* Updates corosync->report. is_anew: also read the configuration again, even if
- * it was read recently. */
-static void
-link_corosync_read(
-    struct link_corosync *corosync, bool is_anew, struct moment now)
-{
-	struct link_report *report = &corosync->report;
-
-	if (is_anew)
-		report->read = MOMENT_UNSET;
-	report->is_there = connect_corosync(corosync, now) &&
-			   read_config(corosync, now) &&
-			   ring_state_read(corosync->source, &report->config,
-			       &report->shape, &report->state);
-	if (!report->is_there)
-		disconnect_corosync(corosync);
-}
-
 enum privileged_kind { ASK_COROSYNC, READ_KEY, KEEP_OFF, LEAVE_OUT };
 
 struct privileged_order {
@@ -119,8 +38,57 @@ struct privileged_reply {
 /* The code below runs in the child process. */
 
 static const char *directory;
-static struct link_corosync corosync;
+static struct cmap_config *cmap; /* NULL: not connected to corosync */
 static struct privileged_reply reply;
+
+static bool
+connect_corosync(struct link_report *report, struct moment now)
+{
+	static struct moment tried_at;
+
+	if (cmap == NULL && moment_between_ms(tried_at, now) >= OPEN_MS) {
+		tried_at = now;
+		cmap = cmap_config_open(NULL);
+		if (cmap == NULL)
+			return false;
+		report->read = MOMENT_UNSET;
+		report->turn++;
+	}
+	return cmap != NULL;
+}
+
+static bool
+read_config(struct link_report *report, struct moment now)
+{
+	static struct config config;
+
+	if (moment_between_ms(report->read, now) < READ_MS)
+		return true;
+	report->read = now;
+	if (!cmap_config_read(cmap, &config, NULL))
+		return false;
+	report->turn += !config_equal(&config, &report->config);
+	report->config = config;
+	cmap_read_ring_shape(cmap, &report->shape);
+	return true;
+}
+
+/* Updates the report, and reconnects when corosync has returned. Blocks while
+ * corosync does not answer. */
+static void
+ask_corosync(struct link_report *report, bool is_anew, struct moment now)
+{
+	if (is_anew)
+		report->read = MOMENT_UNSET;
+	report->is_there = connect_corosync(report, now) &&
+			   read_config(report, now) &&
+			   cmap_read_ring_state(cmap, &report->config,
+			       &report->shape, &report->state);
+	if (report->is_there)
+		return;
+	cmap_config_close(cmap);
+	cmap = NULL;
+}
 
 /* Returns a number that identifies the cluster. It is derived from the key,
  * because a cluster that is set up again has a new one. */
@@ -139,7 +107,7 @@ find_cluster(void)
 static void
 read_key(void)
 {
-	const char *path = corosync.report.config.key_file;
+	const char *path = reply.report.config.key_file;
 
 	reply.ok = secret_make_key(path[0] != '\0' ? path : SECRET_FILE,
 	    link_message_key, reply.key, &reply.why);
@@ -153,8 +121,8 @@ block_nodes(uint32_t nodes)
 	static char text[RING_FILTER_TEXT_MAX];
 
 	why_set(&reply.why, "the packet filter's table would be too long");
-	reply.ok = ring_filter_write(&corosync.report.config,
-		       corosync.report.shape.ports, nodes, text) &&
+	reply.ok = ring_filter_write(&reply.report.config,
+		       reply.report.shape.ports, nodes, text) &&
 		   ring_filter_set(text, &reply.why);
 }
 
@@ -165,8 +133,7 @@ handle_order(const struct privileged_order *order)
 	reply.ok = true;
 	switch (order->kind) {
 	case ASK_COROSYNC:
-		link_corosync_read(&corosync, order->is_anew, moment_now());
-		reply.report = corosync.report;
+		ask_corosync(&reply.report, order->is_anew, moment_now());
 		break;
 	case READ_KEY:
 		read_key();
@@ -190,17 +157,11 @@ static void
 privileged_main(int fd)
 {
 	struct privileged_order order;
-	struct why why;
-	ssize_t n;
 
-	if (!privilege_drop(NULL, UINT32_C(1) << CAP_NET_ADMIN, &why))
+	if (!privilege_drop(NULL, UINT32_C(1) << CAP_NET_ADMIN, NULL))
 		_exit(1);
-	for (;;) {
-		n = recv(fd, &order, sizeof(order), 0);
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n != (ssize_t)sizeof(order))
-			_exit(0);
+	while (TEMP_FAILURE_RETRY(recv(fd, &order, sizeof(order), 0)) ==
+	       (ssize_t)sizeof(order)) {
 		untrusted_read_flag(&order.is_anew);
 		handle_order(&order);
 		if (send(fd, &reply, sizeof(reply), MSG_NOSIGNAL) < 0)
@@ -223,14 +184,9 @@ static const struct privileged_reply *
 send_order(
     struct link_privileged *privileged, const struct privileged_order *order)
 {
-	ssize_t n;
-
-	if (send(privileged->fd, order, sizeof(*order), MSG_NOSIGNAL) < 0)
-		_exit(0);
-	do
-		n = recv(privileged->fd, &reply, sizeof(reply), 0);
-	while (n < 0 && errno == EINTR);
-	if (n != (ssize_t)sizeof(reply))
+	if (send(privileged->fd, order, sizeof(*order), MSG_NOSIGNAL) < 0 ||
+	    TEMP_FAILURE_RETRY(recv(privileged->fd, &reply, sizeof(reply),
+		0)) != (ssize_t)sizeof(reply))
 		_exit(0);
 	return &reply;
 }

@@ -20,7 +20,6 @@
 #include "lib/sha256.h"
 #include "lib/why.h"
 #include "links/cmap_config.h"
-#include "links/ring_state.h"
 
 /* Corosync's state as a plain value, which can be passed between processes. */
 struct link_report {

@@ -66,17 +66,14 @@ static void
 list_addresses(const struct config_node *node, unsigned links,
     char ret_text[ADDRESSES_MAX])
 {
-	ret_text[0] = '\0';
-	for (unsigned i = 0; i < node->naddresses; i++) {
-		const struct address *address = &node->addresses[i];
-		char name[INET6_ADDRSTRLEN];
+	char name[IP_TEXT_MAX];
 
-		if ((links & BIT(i)) != 0 &&
-		    inet_ntop(address->family, address->bytes, name,
-			sizeof(name)) != NULL)
+	ret_text[0] = '\0';
+	for (unsigned i = 0; i < node->naddresses; i++)
+		if ((links & BIT(i)) != 0)
 			text_append(ret_text, ADDRESSES_MAX, "%s%s",
-			    ret_text[0] != '\0' ? ", " : "", name);
-	}
+			    ret_text[0] != '\0' ? ", " : "",
+			    ip_text(&node->addresses[i], name));
 }
 
 static const char *
@@ -150,7 +147,7 @@ list_names(
     const struct config *config, uint32_t nodes, char ret_names[NAMES_MAX])
 {
 	ret_names[0] = '\0';
-	for (unsigned i = 0; i < config->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(config); i++)
 		if ((nodes >> i & 1) != 0)
 			text_append(ret_names, NAMES_MAX, "%s%s",
 			    ret_names[0] != '\0' ? ", " : "",

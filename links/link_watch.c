@@ -13,7 +13,7 @@
 /* Where a message has come from. */
 struct origin {
 	unsigned link; /* index of the socket that received the message */
-	struct address address;
+	struct ip address;
 	enum sender_kind sender;
 	/*
 	 * Seconds since the sender was removed from the cluster; 0: it was not.
@@ -37,42 +37,9 @@ count_served(const struct link_watch *watch, struct moment now)
 }
 
 /*
- * The next functions gather the input of decide_left_out() from a message of a
+ * Gathers the input of decide_left_out() from a message of a
  * node that has another list of nodes.
  */
-
-/*
- * Returns true if every other node of this node's list has sent nonces, which
- * shows that it runs GaussHA 0.5.0 or later.
- */
-static bool
-is_upgraded(const struct link_watch *watch)
-{
-	const struct config *config = &watch->corosync.config;
-	const struct freshness_numbers none = { 0 };
-
-	for (unsigned i = 0; i < watch->heartbeats.nnodes; i++)
-		if (config->nodes[i].id != config->self &&
-		    link_message_is_fresh(
-			&watch->freshness, config->nodes[i].id, &none))
-			return false;
-	return watch->heartbeats.nnodes > 1;
-}
-
-/*
- * Returns true if the message is not a replay. A node that was removed from the
- * cluster sends nothing any more, so it is unknown whether its GaussHA version
- * uses nonces. Once all listed nodes use them, a message without nonces counts
- * as a replay.
- */
-static bool
-is_fresh(const struct link_watch *watch, const struct link_message *message)
-{
-	return link_message_is_fresh(
-		   &watch->freshness, message->sender, &message->numbers) &&
-	       (message->numbers.answer != 0 || !is_upgraded(watch));
-}
-
 static void
 left_out_facts_gather(const struct link_watch *watch,
     const struct link_message *message, const struct origin *from,
@@ -81,7 +48,8 @@ left_out_facts_gather(const struct link_watch *watch,
 	const struct config *config = &watch->corosync.config;
 
 	*ret_facts = (struct left_out_facts){
-		.is_fresh = is_fresh(watch, message),
+		.is_fresh =
+		    link_message_is_fresh(&watch->freshness, &message->numbers),
 		.has_it = is_listed(from),
 		.self = config->self,
 		.other = message->sender,
@@ -565,14 +533,6 @@ send_reply(struct link_watch *watch, const struct link_message *message,
 	    roster_seat_of(&watch->order.roster, message->sender).is_awaited;
 	if (watch->left_out_by == 0)
 		reply.identity.removed_s = from->removed_s;
-	/*
-	 * An older GaussHA version does not read how long ago it was removed
-	 * (removed_s). So include that time in served_s, the time for which
-	 * this cluster claims to have had a primary.
-	 */
-	if (message->identity.installation == 0)
-		reply.served_s = decide_left_out_claim(
-		    served_s, reply.identity.removed_s, 0);
 	n = link_message_put(&reply, watch->key, bytes);
 	if (n > 0)
 		peer_socket_send(
@@ -608,15 +568,9 @@ on_other_nodelist(struct link_watch *watch, const struct link_message *message,
 	    !message->identity.is_left_out)
 		watch->is_id_reused = !config_has_address(
 		    &watch->corosync.config, message->sender, &from->address);
-	/*
-	 * A message without a nonce is a final reply, or comes from an older
-	 * GaussHA version. Reply only if this node's list does not contain the
-	 * sender, and never to a reply.
-	 */
-	if (message->numbers.question == 0 &&
-	    (message->is_answer || facts.has_it))
-		return;
-	send_reply(watch, message, from, served_s);
+	/* A message without a nonce is a final reply. */
+	if (message->numbers.question != 0)
+		send_reply(watch, message, from, served_s);
 }
 
 /*
@@ -629,8 +583,8 @@ static void
 record_heartbeats(struct link_watch *watch, const struct link_message *message,
     const struct origin *from, struct moment now)
 {
-	bool is_proven = link_message_is_fresh(
-	    &watch->freshness, message->sender, &message->numbers);
+	bool is_proven =
+	    link_message_is_fresh(&watch->freshness, &message->numbers);
 	bool is_asked = message->is_answer && message->numbers.question != 0;
 
 	if (watch->left_out_by != 0 && !message->identity.is_left_out) {
@@ -746,8 +700,6 @@ handle_message(struct link_watch *watch, const struct link_message *message,
 	bool is_peer = identify(watch, message, from, now);
 	bool is_new = note_stranger(watch, message, from, now);
 
-	link_nonce_note_sender(
-	    &watch->freshness, message->sender, &message->numbers);
 	/*
 	 * The sender is unknown or has another node list. This node's own list
 	 * may be outdated, so read corosync's configuration again.

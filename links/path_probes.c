@@ -344,7 +344,7 @@ narrow_report(
 
 /* Returns the length of the IP and UDP headers. */
 static unsigned
-header_bytes(const struct address *address)
+header_bytes(const struct ip *address)
 {
 	return address->family == AF_INET ? 20 + 8 : 40 + 8;
 }
@@ -356,8 +356,7 @@ send_message(const struct link_watch *watch, unsigned index,
 {
 	static uint8_t bytes[PATH_MTU_MAX];
 	const struct config *config = &watch->corosync.config;
-	const struct address *to =
-	    &config->nodes[index].addresses[message.link];
+	const struct ip *to = &config->nodes[index].addresses[message.link];
 	const struct path_mtu *path =
 	    &watch->probes.nodes[index].paths[message.link];
 
@@ -426,7 +425,7 @@ probes_tick(struct link_watch *watch, struct moment now)
 		struct narrow *narrow = &probes->nodes[i];
 
 		if (i == heartbeats->self ||
-		    !heartbeats->nodes[i].heartbeat.sizes.is_reported)
+		    heartbeats->nodes[i].heartbeat.epoch == 0)
 			continue;
 		if ((alive & BIT(i)) != 0) {
 			narrow_tick(narrow, is_stalled);
@@ -442,7 +441,7 @@ probes_tick(struct link_watch *watch, struct moment now)
 }
 
 bool
-probes_handle(struct link_watch *watch, const struct address *from,
+probes_handle(struct link_watch *watch, const struct ip *from,
     const void *bytes, size_t nbytes)
 {
 	const struct config *config = &watch->corosync.config;

@@ -184,7 +184,7 @@ struct probes {
 void probes_tick(struct link_watch *watch, struct moment now);
 
 /* Handles a probe or an echo. Returns false if the packet is neither. */
-bool probes_handle(struct link_watch *watch, const struct address *from,
+bool probes_handle(struct link_watch *watch, const struct ip *from,
     const void *bytes, size_t nbytes);
 
 /*

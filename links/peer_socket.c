@@ -9,33 +9,15 @@
 
 #include "lib/why.h"
 
-static socklen_t
-fill(const struct address *address, uint16_t port, struct sockaddr_storage *at)
-{
-	struct sockaddr_in *in = (struct sockaddr_in *)at;
-	struct sockaddr_in6 *in6 = (struct sockaddr_in6 *)at;
-
-	memset(at, 0, sizeof(*at));
-	at->ss_family = (sa_family_t)address->family;
-	if (address->family == AF_INET) {
-		in->sin_port = htons(port);
-		memcpy(&in->sin_addr, address->bytes, sizeof(in->sin_addr));
-		return sizeof(*in);
-	}
-	in6->sin6_port = htons(port);
-	memcpy(&in6->sin6_addr, address->bytes, sizeof(in6->sin6_addr));
-	return sizeof(*in6);
-}
-
 /* Opens the socket for one address, even if no interface has that address yet:
  * its network may come up later. */
 static int
-open_link(const struct address *address, uint16_t port)
+open_link(const struct ip *address, uint16_t port)
 {
 	int fd = socket(
 	    address->family, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	struct sockaddr_storage at;
-	socklen_t length = fill(address, port, &at);
+	socklen_t length = link_address_to(address, port, &at);
 	const int on = 1;
 
 	if (fd < 0)
@@ -93,11 +75,11 @@ find_fd(const struct peer_socket *peer_socket, unsigned link, int family)
 
 void
 peer_socket_send(const struct peer_socket *peer_socket, unsigned link,
-    const struct address *to, const void *bytes, size_t nbytes)
+    const struct ip *to, const void *bytes, size_t nbytes)
 {
 	int fd = find_fd(peer_socket, link, to->family);
 	struct sockaddr_storage at;
-	socklen_t length = fill(to, peer_socket->port, &at);
+	socklen_t length = link_address_to(to, peer_socket->port, &at);
 
 	if (fd >= 0)
 		(void)sendto(fd, bytes, nbytes, MSG_DONTWAIT | MSG_NOSIGNAL,
@@ -109,14 +91,14 @@ peer_socket_send(const struct peer_socket *peer_socket, unsigned link,
  * one. Bind it to the link's source address, which may select the route.
  */
 unsigned
-peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
-    const struct address *to)
+peer_socket_mtu(
+    const struct peer_socket *peer_socket, unsigned link, const struct ip *to)
 {
 	bool is_ipv4 = to->family == AF_INET;
 	struct sockaddr_storage at = { 0 };
 	socklen_t length = sizeof(at), size = sizeof(int);
 	int fd = find_fd(peer_socket, link, to->family), mtu = 0;
-	struct address from;
+	struct ip from;
 
 	if (fd < 0 || getsockname(fd, (struct sockaddr *)&at, &length) != 0)
 		return 0;
@@ -124,7 +106,7 @@ peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
 	fd = open_link(&from, 0);
 	if (fd < 0)
 		return 0;
-	length = fill(to, peer_socket->port, &at);
+	length = link_address_to(to, peer_socket->port, &at);
 	if (connect(fd, (struct sockaddr *)&at, length) == 0)
 		(void)getsockopt(fd, is_ipv4 ? IPPROTO_IP : IPPROTO_IPV6,
 		    is_ipv4 ? IP_MTU : IPV6_MTU, &mtu, &size);
@@ -134,7 +116,7 @@ peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
 
 enum packet_origin
 peer_socket_receive(
-    int fd, void *bytes, size_t size, size_t *ret_n, struct address *ret_from)
+    int fd, void *bytes, size_t size, size_t *ret_n, struct ip *ret_from)
 {
 	struct sockaddr_storage at = { 0 };
 	socklen_t length = sizeof(at);

@@ -49,18 +49,18 @@ void peer_socket_close(struct peer_socket *peer_socket);
 /* Sends from the address of this link, or from another one of the same family.
  * Does not block; a packet that cannot be sent is lost. */
 void peer_socket_send(const struct peer_socket *peer_socket, unsigned link,
-    const struct address *to, const void *bytes, size_t nbytes);
+    const struct ip *to, const void *bytes, size_t nbytes);
 
 /*
  * Returns the kernel's MTU for a packet to this address: that of the interface
  * or the route, or a smaller one that a router has reported. 0: there is no
  * route.
  */
-unsigned peer_socket_mtu(const struct peer_socket *peer_socket, unsigned link,
-    const struct address *to);
+unsigned peer_socket_mtu(
+    const struct peer_socket *peer_socket, unsigned link, const struct ip *to);
 
 /* Reads one packet. The caller must still authenticate its sender. */
 enum packet_origin peer_socket_receive(
-    int fd, void *bytes, size_t size, size_t *ret_n, struct address *ret_from);
+    int fd, void *bytes, size_t size, size_t *ret_n, struct ip *ret_from);
 
 #endif

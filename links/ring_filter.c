@@ -20,18 +20,13 @@ static void
 add_node(char *text, const struct config_node *node,
     const uint16_t ports[CONFIG_ADDRESSES_MAX], const char *which)
 {
-	for (unsigned i = 0; i < node->naddresses; i++) {
-		const struct address *address = &node->addresses[i];
-		char name[INET6_ADDRSTRLEN];
+	char name[IP_TEXT_MAX];
 
-		if (inet_ntop(address->family, address->bytes, name,
-			sizeof(name)) != NULL)
-			text_append(text, RING_FILTER_TEXT_MAX,
-			    "%s %s %s meta l4proto { udp, sctp } th dport %u "
-			    "drop\n",
-			    address->family == AF_INET ? "ip" : "ip6", which,
-			    name, (unsigned)ports[i]);
-	}
+	for (unsigned i = 0; i < node->naddresses; i++)
+		text_append(text, RING_FILTER_TEXT_MAX,
+		    "%s %s %s meta l4proto { udp, sctp } th dport %u drop\n",
+		    node->addresses[i].family == AF_INET ? "ip" : "ip6", which,
+		    ip_text(&node->addresses[i], name), (unsigned)ports[i]);
 }
 
 static void
@@ -41,7 +36,7 @@ add_chain(char *text, const struct config *config,
 {
 	text_append(text, RING_FILTER_TEXT_MAX,
 	    "chain %s {\ntype filter hook %s priority 0\n", hook, hook);
-	for (unsigned i = 0; i < config->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(config); i++)
 		if ((nodes >> i & 1) != 0)
 			add_node(text, &config->nodes[i], ports, which);
 	text_append(text, RING_FILTER_TEXT_MAX, "}\n");

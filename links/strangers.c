@@ -64,20 +64,20 @@ is_heard(const struct stranger *stranger, struct moment now)
  * STRANGERS_MAX.
  */
 static unsigned
-index_of(const struct strangers *strangers, const struct address *address,
+index_of(const struct strangers *strangers, const struct ip *address,
     struct moment now)
 {
 	unsigned i = 0;
 
-	while (i < STRANGERS_MAX && (!is_heard(&strangers->all[i], now) ||
-					memcmp(&strangers->all[i].address,
-					    address, sizeof(*address)) != 0))
+	while (i < STRANGERS_MAX &&
+	       (!is_heard(&strangers->all[i], now) ||
+		   !ip_equal(&strangers->all[i].address, address)))
 		i++;
 	return i;
 }
 
 bool
-strangers_note(struct strangers *strangers, const struct address *address,
+strangers_note(struct strangers *strangers, const struct ip *address,
     uint32_t node, enum sender_kind kind, struct moment now)
 {
 	unsigned i = index_of(strangers, address, now);
@@ -95,8 +95,8 @@ strangers_note(struct strangers *strangers, const struct address *address,
 }
 
 bool
-strangers_overlap(const struct strangers *strangers,
-    const struct address *address, struct moment heartbeat, struct moment now)
+strangers_overlap(const struct strangers *strangers, const struct ip *address,
+    struct moment heartbeat, struct moment now)
 {
 	unsigned i = index_of(strangers, address, now);
 
@@ -109,10 +109,9 @@ describe(const struct stranger *stranger, const struct config *config,
     struct why *why)
 {
 	const char *name = link_text_name(config, stranger->node);
-	char host[INET6_ADDRSTRLEN] = "";
+	char host[IP_TEXT_MAX];
 
-	(void)inet_ntop(stranger->address.family, stranger->address.bytes, host,
-	    sizeof(host));
+	(void)ip_text(&stranger->address, host);
 	switch (stranger->kind) {
 	case SENDER_NODE:
 		TEXT_APPEND(

@@ -15,8 +15,7 @@ struct why;
 struct sender_facts {
 	/*
 	 * The sender's node id, and the random numbers that identify its
-	 * cluster and its stored records (roster.h). GaussHA before 0.7.0 sends
-	 * only the node id.
+	 * cluster and its stored records (roster.h); these are 0 if unknown.
 	 */
 	uint32_t node, cluster, installation;
 	bool is_listed; /* corosync.conf has the sender's id */
@@ -74,7 +73,7 @@ enum sender_kind decide_sender(const struct roster *roster,
  */
 struct strangers {
 	struct stranger {
-		struct address address;
+		struct ip address;
 		uint32_t node;
 		/*
 		 * SENDER_NODE here means that two servers send with the same
@@ -89,7 +88,7 @@ struct strangers {
  * Records a message from a server that has the cluster's key but is not the
  * node whose id it uses. Returns true if that server was not known yet.
  */
-bool strangers_note(struct strangers *strangers, const struct address *address,
+bool strangers_note(struct strangers *strangers, const struct ip *address,
     uint32_t node, enum sender_kind kind, struct moment now);
 
 /*
@@ -98,7 +97,7 @@ bool strangers_note(struct strangers *strangers, const struct address *address,
  * node's heartbeat arrived.
  */
 bool strangers_overlap(const struct strangers *strangers,
-    const struct address *address, struct moment heartbeat, struct moment now);
+    const struct ip *address, struct moment heartbeat, struct moment now);
 
 /* Names the strangers that have been heard for some seconds; "" if none. */
 void strangers_text(const struct strangers *strangers,

@@ -29,8 +29,7 @@ decide_exit(
 
 	if (moment_between_ms(signalled, now) >= limit_ms)
 		return true;
-	for (unsigned i = 0; i < facts->config.nnodes && i < VOTE_NODES_MAX;
-	     i++)
+	for (unsigned i = 0; i < config_count(&facts->config); i++)
 		if (awaits_yield(
 			&facts->liveness.peers[i], facts->config.self, now))
 			return false;
@@ -77,7 +76,7 @@ decide_off(const struct vote_facts *facts, const struct vote_verdict *verdict,
 
 bool
 decide_peer_counts(const struct facts *facts,
-    const struct peer_message *message, const struct address *from)
+    const struct peer_message *message, const struct ip *from)
 {
 	unsigned index = config_index(&facts->config, message->sender);
 

@@ -102,6 +102,6 @@ enum qdevice_off decide_off(const struct vote_facts *facts,
  * Its messages would also make a dead node look alive, and prevent a failover.
  */
 bool decide_peer_counts(const struct facts *facts,
-    const struct peer_message *message, const struct address *from);
+    const struct peer_message *message, const struct ip *from);
 
 #endif

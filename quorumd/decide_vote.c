@@ -572,52 +572,40 @@ decide_vote(struct vote_state *state, const struct vote_facts *facts)
 const char *
 decide_vote_text(enum vote_reason reason)
 {
-	switch (reason) {
-	case VOTE_MOST_NODES:
-		return "more than half of the nodes are here";
-	case VOTE_MOST_OF_VIEW:
-		return "more than half of the nodes that were last together "
-		       "are here";
-	case VOTE_SILENCE:
-		return "the gateway answers and the missing nodes are silent";
-	case VOTE_YIELDED:
-		return "all missing nodes have said that they stop";
-	case VOTE_CONFIRMED_OFF:
-		return "an administrator says that the missing nodes are off";
-	case VOTE_SWITCHED_OFF:
-		return "the missing nodes were switched off in time";
-	case VOTE_AWAITS_SWITCH:
-		return "the missing nodes are silent, and a power switch may "
-		       "still stop them in time";
-	case VOTE_LATCHED:
-		return "this half serves, and keeps the vote until the others "
-		       "are back";
-	case VOTE_NO_COROSYNC:
-		return "corosync does not run";
-	case VOTE_NOT_SENSIBLE:
-		return "the configuration makes no sense";
-	case VOTE_TOO_FEW:
-		return "less than half of the nodes are here";
-	case VOTE_NOT_REPORTED:
-		return "not every node of this half answers";
-	case VOTE_NO_KEEPER:
-		return "the keeper (gausshad) of a node of this half does not "
-		       "answer";
-	case VOTE_VIEW_UNKNOWN:
-		return "it is not known which nodes were last together";
-	case VOTE_OTHERS_HAVE_MORE:
-		return "most of the nodes that were last together are missing";
-	case VOTE_NO_CONTINUITY:
-		return "the other half may have gone on without this one";
-	case VOTE_NO_GATEWAY:
-		return "the gateway does not answer";
-	case VOTE_GATEWAY_PAUSED:
-		return "the gateway has paused or changed its MAC address, so it "
-		       "may answer the missing nodes too";
-	case VOTE_NOT_ENTITLED:
-		return "the missing nodes are silent, and may take over";
-	case VOTE_LIFE_SEEN:
-		return "a missing node is still alive";
-	}
-	return "";
+	static const char *const texts[] = {
+		[VOTE_MOST_NODES] = "more than half of the nodes are here",
+		[VOTE_MOST_OF_VIEW] =
+		    "more than half of the nodes that were last together are here",
+		[VOTE_SILENCE] =
+		    "the gateway answers and the missing nodes are silent",
+		[VOTE_YIELDED] = "all missing nodes have said that they stop",
+		[VOTE_CONFIRMED_OFF] =
+		    "an administrator says that the missing nodes are off",
+		[VOTE_SWITCHED_OFF] =
+		    "the missing nodes were switched off in time",
+		[VOTE_AWAITS_SWITCH] =
+		    "the missing nodes are silent, and a power switch may still stop them in time",
+		[VOTE_LATCHED] =
+		    "this half serves, and keeps the vote until the others are back",
+		[VOTE_NO_COROSYNC] = "corosync does not run",
+		[VOTE_NOT_SENSIBLE] = "the configuration makes no sense",
+		[VOTE_TOO_FEW] = "less than half of the nodes are here",
+		[VOTE_NOT_REPORTED] = "not every node of this half answers",
+		[VOTE_NO_KEEPER] =
+		    "the keeper (gausshad) of a node of this half does not answer",
+		[VOTE_VIEW_UNKNOWN] =
+		    "it is not known which nodes were last together",
+		[VOTE_OTHERS_HAVE_MORE] =
+		    "most of the nodes that were last together are missing",
+		[VOTE_NO_CONTINUITY] =
+		    "the other half may have gone on without this one",
+		[VOTE_NO_GATEWAY] = "the gateway does not answer",
+		[VOTE_GATEWAY_PAUSED] =
+		    "the gateway has paused or changed its MAC address, so it may answer the missing nodes too",
+		[VOTE_NOT_ENTITLED] =
+		    "the missing nodes are silent, and may take over",
+		[VOTE_LIFE_SEEN] = "a missing node is still alive",
+	};
+
+	return texts[reason];
 }

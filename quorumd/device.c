@@ -10,34 +10,16 @@
 #include "cpg/corosync_service.h"
 #include "lib/why.h"
 
-struct device {
-	votequorum_handle_t handle;
-	int fd;
-	device_ring *on_ring;
-	void *context;
-};
+static votequorum_handle_t device;
+static device_ring *ring_changed;
 
 static void
 nodelist_changed(votequorum_handle_t handle, uint64_t given,
     votequorum_ring_id_t ring, uint32_t nnodes, uint32_t nodes[])
 {
-	const void *context = NULL;
-	const struct device *device;
-
-	(void)given;
-	if (votequorum_context_get(handle, (void **)&context) != CS_OK)
-		return;
-	device = context;
-	device->on_ring(device->context,
-	    (struct ring){ .node = ring.nodeid, .seq = ring.seq }, nodes,
-	    nnodes);
-}
-
-static bool
-refused(struct why *why, const char *what, cs_error_t error)
-{
-	return why_fail(
-	    why, "corosync's votequorum: %s: %s", what, cs_strerror(error));
+	(void)handle, (void)given;
+	ring_changed((struct ring){ .node = ring.nodeid, .seq = ring.seq },
+	    nodes, nnodes);
 }
 
 /*
@@ -46,13 +28,13 @@ refused(struct why *why, const char *what, cs_error_t error)
  * (device.h).
  */
 static cs_error_t
-register_device(const struct device *device)
+register_device(void)
 {
 	void (*handler)(int) = signal(SIGTERM, SIG_IGN);
 	cs_error_t error;
 
 	(void)prctl(PR_SET_PDEATHSIG, 0);
-	error = votequorum_qdevice_register(device->handle, DEVICE_NAME);
+	error = votequorum_qdevice_register(device, DEVICE_NAME);
 	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 	(void)signal(SIGTERM, handler);
 	return error;
@@ -61,22 +43,17 @@ register_device(const struct device *device)
 /* Registers the device and prepares its callbacks. If it is still registered
  * after a crash, registering it again succeeds. */
 static bool
-start_device(struct device *device, struct why *why)
+start_device(struct why *why)
 {
-	cs_error_t error = register_device(device);
+	cs_error_t error = register_device();
 
 	if (error == CS_ERR_EXIST)
-		return why_fail(why,
-		    "another quorum device is registered in this "
-		    "cluster");
-	if (error != CS_OK)
-		return refused(why, "register", error);
-	error = votequorum_context_set(device->handle, device);
-	if (error != CS_OK)
-		return refused(why, "context", error);
-	error = votequorum_trackstart(
-	    device->handle, 0, CS_TRACK_CURRENT | CS_TRACK_CHANGES);
-	return error == CS_OK || refused(why, "follow", error);
+		return why_fail(
+		    why, "another quorum device is registered in this cluster");
+	return corosync_check(error, "votequorum: register", why) &&
+	       corosync_check(votequorum_trackstart(device, 0,
+				  CS_TRACK_CURRENT | CS_TRACK_CHANGES),
+		   "votequorum: follow", why);
 }
 
 static cs_error_t
@@ -108,82 +85,57 @@ device_is_registered(uint32_t node)
 	return matches;
 }
 
-struct device *
-device_open(device_ring *on_ring, void *context, struct why *why)
-{
-	struct device *device = calloc(1, sizeof(*device));
-
-	if (device == NULL) {
-		why_set(why,
-		    "there is not enough memory to register the quorum device");
-		return NULL;
-	}
-	device->on_ring = on_ring;
-	device->context = context;
-	device->fd =
-	    corosync_service_open(&votequorum, NULL, &device->handle, why);
-	if (device->fd < 0) {
-		free(device);
-		return NULL;
-	}
-	if (start_device(device, why))
-		return device;
-	device_close(device);
-	return NULL;
-}
-
-void
-device_close(struct device *device)
-{
-	if (device == NULL)
-		return;
-	(void)votequorum_finalize(device->handle);
-	free(device);
-}
-
-void
-device_retire(struct device *device)
-{
-	(void)votequorum_qdevice_unregister(device->handle, DEVICE_NAME);
-	device_close(device);
-}
-
 int
-device_fd(const struct device *device)
+device_open(device_ring *on_ring, struct why *why)
 {
-	return device->fd;
+	int fd = corosync_service_open(&votequorum, NULL, &device, why);
+
+	ring_changed = on_ring;
+	if (fd < 0 || start_device(why))
+		return fd;
+	device_close();
+	return -1;
+}
+
+void
+device_close(void)
+{
+	(void)votequorum_finalize(device);
+}
+
+void
+device_retire(void)
+{
+	(void)votequorum_qdevice_unregister(device, DEVICE_NAME);
+	device_close();
 }
 
 bool
-device_dispatch(struct device *device, struct why *why)
+device_dispatch(struct why *why)
 {
-	cs_error_t error = votequorum_dispatch(device->handle, CS_DISPATCH_ALL);
-
-	return error == CS_OK || error == CS_ERR_TRY_AGAIN ||
-	       refused(why, "dispatch", error);
+	return corosync_check_or_busy(
+	    votequorum_dispatch(device, CS_DISPATCH_ALL),
+	    "votequorum: dispatch", why);
 }
 
 bool
-device_ping(struct device *device, uint32_t node, struct why *why)
+device_ping(uint32_t node, struct why *why)
 {
 	struct votequorum_info info;
-	cs_error_t error = votequorum_getinfo(device->handle, node, &info);
 
-	return error == CS_OK || error == CS_ERR_TRY_AGAIN ||
-	       refused(why, "query", error);
+	return corosync_check_or_busy(
+	    votequorum_getinfo(device, node, &info), "votequorum: query", why);
 }
 
 bool
-device_vote(struct device *device, struct ring ring, bool cast, struct why *why)
+device_vote(struct ring ring, bool cast, struct why *why)
 {
 	votequorum_ring_id_t id = { .nodeid = ring.node, .seq = ring.seq };
-	cs_error_t error = votequorum_qdevice_poll(
-	    device->handle, DEVICE_NAME, cast ? 1 : 0, id);
+	cs_error_t error =
+	    votequorum_qdevice_poll(device, DEVICE_NAME, cast ? 1 : 0, id);
 
-	/*
-	 * CS_ERR_MESSAGE_ERROR (the ring has changed) and CS_ERR_TRY_AGAIN
-	 * (corosync is busy) are not failures: the vote is sent again.
-	 */
-	return error == CS_OK || error == CS_ERR_MESSAGE_ERROR ||
-	       error == CS_ERR_TRY_AGAIN || refused(why, "vote", error);
+	/* After CS_ERR_MESSAGE_ERROR the ring has changed, and the vote is sent
+	 * again. */
+	return error == CS_ERR_MESSAGE_ERROR ||
+	       corosync_check_or_busy(error, "votequorum: vote", why);
 }

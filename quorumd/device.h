@@ -18,37 +18,34 @@
 
 #define DEVICE_NAME "gaussha-gateway"
 
-struct device;
 struct why;
 
 /* Called when corosync forms another ring and waits for a vote. */
-typedef void device_ring(void *context, struct ring ring,
-    const uint32_t *members, unsigned nmembers);
+typedef void device_ring(
+    struct ring ring, const uint32_t *members, unsigned nmembers);
 
 /* Returns true if this process or an earlier one has registered the device. */
 bool device_is_registered(uint32_t node);
 
-/* Registers the device. Returns NULL with the reason in why if that fails. */
-struct device *device_open(
-    device_ring *on_ring, void *context, struct why *why);
-void device_close(struct device *device);
+/* Registers the device, of which a process has only one. Returns a descriptor
+ * for device_dispatch(), or -1 with the reason in why. */
+int device_open(device_ring *on_ring, struct why *why);
+void device_close(void);
 
 /* Unregisters the device, so that corosync does not count it as failed. */
-void device_retire(struct device *device);
-int device_fd(const struct device *device);
+void device_retire(void);
 
 /* Returns false if corosync has ended. */
-bool device_dispatch(struct device *device, struct why *why);
+bool device_dispatch(struct why *why);
 
 /*
  * Checks that corosync responds. Corosync replies to this even while it waits
  * for a vote.
  */
-bool device_ping(struct device *device, uint32_t node, struct why *why);
+bool device_ping(uint32_t node, struct why *why);
 
 /* Votes for this ring. Also returns true if corosync has already formed another
  * one: on_ring() is called for that next. */
-bool device_vote(
-    struct device *device, struct ring ring, bool cast, struct why *why);
+bool device_vote(struct ring ring, bool cast, struct why *why);
 
 #endif

@@ -13,7 +13,6 @@
 #include "lib/why.h"
 #include "lib/worker.h"
 #include "links/cmap_config.h"
-#include "links/ring_state.h"
 #include "links/secret.h"
 #include "quorumd/decide_device.h"
 #include "quorumd/device.h"
@@ -21,17 +20,11 @@
 #include "quorumd/setting.h"
 
 /*
- * The worker watches corosync's ring until the quorum device may be registered
- * (decide_register()). That blocks while corosync does not answer.
- */
-
-/*
  * The state of the wait before the device is registered. Must be zeroed before
  * the first use.
  */
 struct registering {
-	struct ring_state_source *source; /* NULL: not started */
-	struct moment begun, settled;
+	struct moment begun, settled; /* 0: the wait has not begun */
 	uint64_t gathers;
 	/*
 	 * An earlier process has registered the device. This is queried only
@@ -40,63 +33,6 @@ struct registering {
 	 */
 	bool is_registered;
 };
-
-enum registering_verdict {
-	/* Corosync does not run; *why has the reason. */
-	REGISTERING_FAILED,
-	REGISTERING_WAIT, /* call again */
-	REGISTERING_NOW,
-};
-
-static bool
-registering_begin(struct registering *registering, uint32_t self,
-    struct moment now, struct why *why)
-{
-	if (registering->source != NULL)
-		return true;
-	registering->source = ring_state_open(why);
-	registering->begun = registering->settled = now;
-	registering->gathers = 0;
-	if (registering->source == NULL)
-		return false;
-	registering->is_registered = device_is_registered(self);
-	return true;
-}
-
-static enum registering_verdict
-registering_poll(struct registering *registering, const struct config *config,
-    struct moment now, struct why *why)
-{
-	struct register_facts facts;
-	struct ring_shape shape;
-	struct ring_state state;
-
-	if (!registering_begin(registering, config->self, now, why))
-		return REGISTERING_FAILED;
-	ring_state_read_shape(registering->source, &shape);
-	if (!ring_state_read(registering->source, config, &shape, &state)) {
-		why_set(why, "corosync does not tell of its ring");
-		return REGISTERING_FAILED;
-	}
-	if (state.gathers != registering->gathers)
-		registering->settled = now;
-	registering->gathers = state.gathers;
-	facts = (struct register_facts){
-		.is_registered = registering->is_registered,
-		.linked = state.linked,
-		.members = ring_state_members(registering->source, config),
-		.settled_ms = moment_between_ms(registering->settled, now),
-		.waited_ms = moment_between_ms(registering->begun, now),
-	};
-	return decide_register(&facts) ? REGISTERING_NOW : REGISTERING_WAIT;
-}
-
-static void
-registering_end(struct registering *registering)
-{
-	ring_state_close(registering->source);
-	memset(registering, 0, sizeof(*registering));
-}
 
 /*
  * If corosync ends during a request, libqb waits 2 s for the reply. The other
@@ -157,17 +93,10 @@ hangup_watch_stop(struct hangup_watch *watch)
 	watch->is_running = false;
 }
 
-struct device_order {
-	struct ring ring;
-	bool cast;
-};
-
-/* The code below runs in the child process. */
-
 static struct {
 	int fd;
 	struct cmap_config *cmap;
-	struct device *device;
+	int device_fd; /* -1: the device is not registered */
 	struct hangup_watch hangup;
 	/* Used until the device is registered. */
 	struct registering registering;
@@ -177,7 +106,7 @@ static struct {
 	struct device_worker_event event;
 	bool is_config_sent;
 	struct moment beat;
-} us;
+} us = { .device_fd = -1 };
 
 static void
 send_event(enum device_worker_kind kind)
@@ -188,10 +117,8 @@ send_event(enum device_worker_kind kind)
 }
 
 static void
-on_ring(
-    void *context, struct ring ring, const uint32_t *members, unsigned nmembers)
+on_ring(struct ring ring, const uint32_t *members, unsigned nmembers)
 {
-	(void)context;
 	us.event.ring = ring;
 	us.event.nmembers = 0;
 	for (unsigned i = 0; i < nmembers && i < RING_MEMBERS_MAX; i++)
@@ -203,32 +130,61 @@ static void
 disconnect(void)
 {
 	hangup_watch_stop(&us.hangup);
-	device_close(us.device);
+	if (us.device_fd >= 0)
+		device_close();
 	cmap_config_close(us.cmap);
-	registering_end(&us.registering);
-	us.device = NULL;
+	us.registering.begun = MOMENT_UNSET;
+	us.device_fd = -1;
 	us.cmap = NULL;
 	us.is_config_sent = false;
 	send_event(DEVICE_WORKER_ABSENT);
 }
 
+/* Reads the state of the ring for decide_register(). Blocks while corosync does
+ * not answer. */
+static bool
+watch_ring(struct registering *wait, const struct config *config,
+    struct register_facts *ret_facts)
+{
+	struct moment now = moment_now();
+	struct ring_shape shape;
+	struct ring_state state;
+
+	if (!moment_is_set(wait->begun))
+		*wait = (struct registering){ .begun = now,
+			.settled = now,
+			.is_registered = device_is_registered(config->self) };
+	cmap_read_ring_shape(us.cmap, &shape);
+	if (!cmap_read_ring_state(us.cmap, config, &shape, &state))
+		return false;
+	if (state.gathers != wait->gathers)
+		wait->settled = now;
+	wait->gathers = state.gathers;
+	*ret_facts = (struct register_facts){
+		.is_registered = wait->is_registered,
+		.linked = state.linked,
+		.members = cmap_read_ring_members(us.cmap, config),
+		.settled_ms = moment_between_ms(wait->settled, now),
+		.waited_ms = moment_between_ms(wait->begun, now),
+	};
+	return true;
+}
+
 static bool
 register_when_settled(const struct config *config, struct why *why)
 {
-	switch (registering_poll(&us.registering, config, moment_now(), why)) {
-	case REGISTERING_FAILED:
-		return false;
-	case REGISTERING_WAIT:
+	struct register_facts facts;
+
+	if (!watch_ring(&us.registering, config, &facts))
+		return why_fail(why, "corosync does not tell of its ring");
+	if (!decide_register(&facts))
 		return true;
-	case REGISTERING_NOW:
-		break;
-	}
-	registering_end(&us.registering);
+	us.registering.begun = MOMENT_UNSET;
 	send_event(DEVICE_WORKER_JOINS);
-	us.device = device_open(on_ring, NULL, why);
-	if (us.device == NULL)
+	us.device_fd = device_open(on_ring, why);
+	if (us.device_fd < 0)
 		return false;
-	hangup_watch_start(&us.hangup, device_fd(us.device), us.fd);
+	hangup_watch_start(&us.hangup, us.device_fd, us.fd);
 	return true;
 }
 
@@ -262,13 +218,13 @@ follow_config(struct why *why)
 	/* While corosync waits for the vote it answers only votequorum's
 	 * requests, so a needless read could block the vote until the timeout.
 	 */
-	if (!cmap_config_has_changed(us.cmap) && us.device != NULL &&
+	if (!cmap_config_has_changed(us.cmap) && us.device_fd >= 0 &&
 	    us.event.key.is_there)
-		return device_ping(us.device, us.event.config.self, why);
+		return device_ping(us.event.config.self, why);
 	if (!cmap_config_read(us.cmap, &config, why))
 		return false;
 	is_new = !us.is_config_sent || !config_equal(&config, &us.event.config);
-	if (config.has_device && us.device == NULL)
+	if (config.has_device && us.device_fd < 0)
 		send_event(DEVICE_WORKER_WAITS);
 	if (config.has_device)
 		is_new |= renew_key(&config, is_new);
@@ -277,12 +233,12 @@ follow_config(struct why *why)
 		us.is_config_sent = true;
 		send_event(DEVICE_WORKER_CONFIG);
 	}
-	if (!config.has_device && us.device != NULL) {
+	if (!config.has_device && us.device_fd >= 0) {
 		hangup_watch_stop(&us.hangup);
-		device_retire(us.device);
-		us.device = NULL;
+		device_retire();
+		us.device_fd = -1;
 	}
-	return !config.has_device || us.device != NULL ||
+	return !config.has_device || us.device_fd >= 0 ||
 	       register_when_settled(&config, why);
 }
 
@@ -306,10 +262,10 @@ handle_order(void)
 
 	if (n == 0)
 		_exit(0); /* the daemon has ended */
-	if (n != (ssize_t)sizeof(order) || us.device == NULL)
+	if (n != (ssize_t)sizeof(order) || us.device_fd < 0)
 		return;
 	untrusted_read_flag(&order.cast);
-	if (!device_vote(us.device, order.ring, order.cast, &us.event.why))
+	if (!device_vote(order.ring, order.cast, &us.event.why))
 		disconnect();
 }
 
@@ -319,42 +275,15 @@ device_worker_main(int fd)
 	us.fd = fd;
 	for (;;) {
 		struct pollfd at[2] = { { .fd = fd, .events = POLLIN },
-			{ .fd = us.device != NULL ? device_fd(us.device) : -1,
-			    .events = POLLIN } };
+			{ .fd = us.device_fd, .events = POLLIN } };
 		int64_t left = moment_left_ms(us.beat, moment_now());
 
 		(void)poll(at, 2, (int)left);
-		if (at[1].revents != 0 &&
-		    !device_dispatch(us.device, &us.event.why))
+		if (at[1].revents != 0 && !device_dispatch(&us.event.why))
 			disconnect();
 		if (at[0].revents != 0)
 			handle_order();
 		if (moment_left_ms(us.beat, moment_now()) == 0)
 			beat();
 	}
-}
-
-/* The code below runs in the daemon. */
-
-void
-device_worker_leave(struct device_worker *worker)
-{
-	if (worker->fd >= 0)
-		(void)close(worker->fd);
-	worker->fd = -1;
-}
-
-bool
-device_worker_vote(struct device_worker *worker, struct ring ring, bool cast)
-{
-	struct device_order order = { .ring = ring, .cast = cast };
-
-	return worker_send(worker->fd, &order, sizeof(order));
-}
-
-enum worker_result
-device_worker_receive(
-    struct device_worker *worker, struct device_worker_event *ret_event)
-{
-	return worker_receive(worker->fd, ret_event, sizeof(*ret_event));
 }

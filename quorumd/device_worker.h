@@ -63,32 +63,14 @@ struct device_worker_event {
 	uint32_t members[RING_MEMBERS_MAX];
 };
 
-struct device_worker {
-	int fd; /* -1: not running */
+/* The daemon's request to pass a vote to corosync. */
+struct device_order {
+	struct ring ring;
+	bool cast;
 };
 
-/* Runs in the child process, which worker_starter.h starts. */
+/* Runs in the child process, which worker_starter.h starts. The socket is also
+ * shut down as soon as corosync has ended. */
 void device_worker_main(int fd);
-
-/*
- * Disconnects from the worker. The worker ends by itself, at once or when
- * corosync has answered its pending call. It must not be killed, because
- * corosync may crash then.
- */
-void device_worker_leave(struct device_worker *worker);
-
-/*
- * Asks the worker to pass the vote to corosync. Returns false if the request
- * could not be sent.
- */
-bool device_worker_vote(
-    struct device_worker *worker, struct ring ring, bool cast);
-
-/*
- * Receives the worker's next event without blocking. Returns WORKER_GONE if the
- * worker has ended, and also as soon as corosync has ended.
- */
-enum worker_result device_worker_receive(
-    struct device_worker *worker, struct device_worker_event *ret_event);
 
 #endif

@@ -56,7 +56,7 @@ has_address(const struct config_node *node, const uint8_t ip[4])
 
 static bool
 has_gateway(const uint8_t ip[4], const uint8_t mask[4],
-    const struct address gateways[], unsigned ngateways)
+    const struct ip gateways[], unsigned ngateways)
 {
 	for (unsigned i = 0; i < ngateways; i++)
 		if (gateways[i].family == AF_INET &&
@@ -67,7 +67,7 @@ has_gateway(const uint8_t ip[4], const uint8_t mask[4],
 
 static bool
 find_interface(struct ether *ether, const struct config_node *self,
-    const struct address gateways[], unsigned ngateways)
+    const struct ip gateways[], unsigned ngateways)
 {
 	struct ifaddrs *all = NULL;
 	bool found = false;
@@ -117,7 +117,7 @@ open_packet_socket(struct ether *ether)
 
 bool
 ether_open(struct ether *ether, const struct config_node *self,
-    const struct address gateways[], unsigned ngateways, struct why *why)
+    const struct ip gateways[], unsigned ngateways, struct why *why)
 {
 	*ether = (struct ether){ .fd = -1 };
 	if (!find_interface(ether, self, gateways, ngateways))
@@ -141,7 +141,7 @@ ether_close(struct ether *ether)
 }
 
 bool
-ether_has(const struct ether *ether, const struct address *address)
+ether_has(const struct ether *ether, const struct ip *address)
 {
 	return ether->fd >= 0 && address->family == AF_INET &&
 	       is_same_net(address->bytes, ether->own, ether->mask);
@@ -162,7 +162,7 @@ send_to(struct ether *ether, uint16_t protocol, const uint8_t mac[ETHER_MAC],
 }
 
 void
-ether_ask(struct ether *ether, const struct address *whom)
+ether_ask(struct ether *ether, const struct ip *whom)
 {
 	struct arp_message message = { .to_mac = { 0 } };
 
@@ -177,7 +177,7 @@ ether_ask(struct ether *ether, const struct address *whom)
 
 enum packet_origin
 ether_receive(
-    struct ether *ether, struct address *ret_from, uint8_t ret_mac[ETHER_MAC])
+    struct ether *ether, struct ip *ret_from, uint8_t ret_mac[ETHER_MAC])
 {
 	struct sockaddr_ll from = { 0 };
 	socklen_t length = sizeof(from);
@@ -192,7 +192,7 @@ ether_receive(
 	    memcmp(message.head, request, 7) != 0 ||
 	    memcmp(message.from_mac, ether->mac, ETHER_MAC) == 0)
 		return PACKET_FOREIGN;
-	*ret_from = (struct address){ .family = AF_INET };
+	*ret_from = (struct ip){ .family = AF_INET };
 	memcpy(ret_from->bytes, message.from, 4);
 	memcpy(ret_mac, message.from_mac, ETHER_MAC);
 	return PACKET_OURS;
@@ -207,7 +207,7 @@ ether_send(struct ether *ether, const uint8_t mac[ETHER_MAC],
 }
 
 bool
-ether_is_own(const struct address *address)
+ether_is_own(const struct ip *address)
 {
 	struct ifaddrs *all = NULL;
 	bool found = false;

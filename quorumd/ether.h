@@ -37,25 +37,25 @@ struct ether {
  * no ARP requests are sent.
  */
 bool ether_open(struct ether *ether, const struct config_node *self,
-    const struct address gateways[], unsigned ngateways, struct why *why);
+    const struct ip gateways[], unsigned ngateways, struct why *why);
 void ether_close(struct ether *ether);
 
 /* Returns true if the address is in the service network. */
-bool ether_has(const struct ether *ether, const struct address *address);
+bool ether_has(const struct ether *ether, const struct ip *address);
 
 /* Sends an ARP request for this address. */
-void ether_ask(struct ether *ether, const struct address *whom);
+void ether_ask(struct ether *ether, const struct ip *whom);
 
 /* Reads one packet. PACKET_OURS is an ARP message from another host. */
 enum packet_origin ether_receive(
-    struct ether *ether, struct address *ret_from, uint8_t ret_mac[ETHER_MAC]);
+    struct ether *ether, struct ip *ret_from, uint8_t ret_mac[ETHER_MAC]);
 
 /* Sends an IPv4 packet to this hardware address. */
 void ether_send(struct ether *ether, const uint8_t mac[ETHER_MAC],
     const void *packet, size_t npacket);
 
 /* Returns true if this host has the address. */
-bool ether_is_own(const struct address *address);
+bool ether_is_own(const struct ip *address);
 
 /*
  * A relayed packet is an IPv4 packet with a UDP datagram for another node. It

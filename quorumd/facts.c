@@ -42,13 +42,6 @@ facts_set(const struct config *config, const uint32_t *ids, unsigned n)
 	return set;
 }
 
-static unsigned
-count_nodes(const struct facts *facts)
-{
-	return facts->config.nnodes < VOTE_NODES_MAX ? facts->config.nnodes
-						     : VOTE_NODES_MAX;
-}
-
 static bool
 is_here(const struct facts *facts, unsigned index)
 {
@@ -250,7 +243,7 @@ allow_for_switch(const struct facts *facts, struct vote_facts *ret)
 {
 	uint32_t missing = ret->keeper.members & ~facts->members, promised = 0;
 
-	for (unsigned i = 0; i < count_nodes(facts); i++)
+	for (unsigned i = 0; i < config_count(&facts->config); i++)
 		if (facts->liveness.peers[i].message.uses_switch)
 			promised |= BIT(i);
 	if (uses_switch(facts) || (missing & promised) != 0)
@@ -273,7 +266,7 @@ void
 facts_fill(
     const struct facts *facts, struct moment now, struct vote_facts *ret_facts)
 {
-	unsigned n = count_nodes(facts);
+	unsigned n = config_count(&facts->config);
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	ret_facts->now = now;
@@ -307,7 +300,7 @@ list_nodes(
     const struct config *config, uint32_t set, struct peer_message_nodes *nodes)
 {
 	nodes->n = 0;
-	for (unsigned i = 0; i < config->nnodes && i < VOTE_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(config); i++)
 		if (set >> i & 1)
 			nodes->ids[nodes->n++] = config->nodes[i].id;
 }
@@ -345,13 +338,13 @@ facts_fill_message(const struct facts *facts,
 	 * one hears, because the peer's facts_pair_update() needs them. The
 	 * vote ignores these entries.
 	 */
-	for (unsigned i = 0; i < count_nodes(facts); i++)
+	for (unsigned i = 0; i < config_count(&facts->config); i++)
 		if (facts->config.tolerance_s != 0 && is_here(facts, i) &&
 		    lives(facts, i, now))
 			hears |= BIT(i);
 	list_nodes(&facts->config, hears, &ret_message->hears);
 	list_nodes(&facts->config, report->yielded, &ret_message->yielded);
-	for (unsigned i = 0; i < count_nodes(facts); i++)
+	for (unsigned i = 0; i < config_count(&facts->config); i++)
 		if (peer_liveness_hears_relay(&facts->liveness, i, now))
 			relayed |= BIT(i);
 	list_nodes(&facts->config, relayed, &ret_message->relayed);
@@ -373,7 +366,7 @@ facts_relay(const struct facts *facts, struct moment now)
 
 	if (!facts->setting.relays)
 		return QDEVICE_RELAY_OFF;
-	for (unsigned i = 0; i < count_nodes(facts); i++) {
+	for (unsigned i = 0; i < config_count(&facts->config); i++) {
 		if (i == self || !is_here(facts, i))
 			continue;
 		n++;

@@ -31,16 +31,11 @@ keeper_worker_main(int fd)
 	struct request request = { .kind = REQUEST_VOTE_STATUS,
 		.vote.foreign_host = foreign };
 	static struct answer answer;
-	ssize_t n;
 
-	for (;;) {
+	while (TEMP_FAILURE_RETRY(recv(fd, &question, sizeof(question), 0)) ==
+	       (ssize_t)sizeof(question)) {
 		struct keeper_worker_answer result = { .ok = false };
 
-		do
-			n = recv(fd, &question, sizeof(question), 0);
-		while (n < 0 && errno == EINTR);
-		if (n != (ssize_t)sizeof(question))
-			_exit(0);
 		untrusted_read_flag(&question.vote.may_act);
 		untrusted_read_flag(&question.vote.has_gateway);
 		request.vote.vote = question.vote;
@@ -63,26 +58,4 @@ keeper_worker_main(int fd)
 		if (send(fd, &result, sizeof(result), MSG_NOSIGNAL) < 0)
 			_exit(0);
 	}
-}
-
-void
-keeper_worker_leave(struct keeper_worker *worker)
-{
-	if (worker->fd >= 0)
-		(void)close(worker->fd);
-	worker->fd = -1;
-}
-
-bool
-keeper_worker_ask(
-    struct keeper_worker *worker, const struct keeper_worker_question *question)
-{
-	return worker_send(worker->fd, question, sizeof(*question));
-}
-
-enum worker_result
-keeper_worker_receive(
-    struct keeper_worker *worker, struct keeper_worker_answer *ret_answer)
-{
-	return worker_receive(worker->fd, ret_answer, sizeof(*ret_answer));
 }

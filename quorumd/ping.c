@@ -78,41 +78,12 @@ ping_close(struct echo *echo)
 	echo->fd4 = echo->fd6 = -1;
 }
 
-static uint16_t
-checksum(const void *bytes, size_t nbytes)
-{
-	const uint8_t *at = bytes;
-	uint32_t sum = 0;
-
-	for (size_t i = 0; i + 1 < nbytes; i += 2)
-		sum += (uint32_t)at[i] << 8 | at[i + 1];
-	while (sum >> 16 != 0)
-		sum = (sum & 0xffff) + (sum >> 16);
-	return htons((uint16_t)~sum);
-}
-
-static socklen_t
-fill_target(const struct address *to, struct sockaddr_storage *target)
-{
-	struct sockaddr_in *in = (struct sockaddr_in *)target;
-	struct sockaddr_in6 *in6 = (struct sockaddr_in6 *)target;
-
-	memset(target, 0, sizeof(*target));
-	target->ss_family = (sa_family_t)to->family;
-	if (to->family == AF_INET) {
-		memcpy(&in->sin_addr, to->bytes, sizeof(in->sin_addr));
-		return sizeof(*in);
-	}
-	memcpy(&in6->sin6_addr, to->bytes, sizeof(in6->sin6_addr));
-	return sizeof(*in6);
-}
-
 void
-ping_send(struct echo *echo, const struct address *to, uint16_t number)
+ping_send(struct echo *echo, const struct ip *to, uint16_t number)
 {
 	int fd = to->family == AF_INET ? echo->fd4 : echo->fd6;
 	struct sockaddr_storage target;
-	socklen_t length = fill_target(to, &target);
+	socklen_t length = link_address_to(to, 0, &target);
 	struct ping_message packet;
 
 	memset(&packet, 0, sizeof(packet));
@@ -122,7 +93,8 @@ ping_send(struct echo *echo, const struct address *to, uint16_t number)
 	packet.mark = echo->mark;
 	/* The kernel computes the checksum of ICMPv6. */
 	if (to->family == AF_INET)
-		packet.checksum = checksum(&packet, sizeof(packet));
+		packet.checksum = htons(ip_checksum_end(ip_checksum_add(
+		    0, (const uint8_t *)&packet, sizeof(packet))));
 	if (fd >= 0)
 		(void)sendto(fd, &packet, sizeof(packet),
 		    MSG_DONTWAIT | MSG_NOSIGNAL, (struct sockaddr *)&target,
@@ -148,7 +120,7 @@ is_ours(const struct echo *echo, int family, const struct ping_message *packet)
 
 enum packet_origin
 ping_receive(
-    struct echo *echo, int fd, struct address *ret_from, uint16_t *ret_number)
+    struct echo *echo, int fd, struct ip *ret_from, uint16_t *ret_number)
 {
 	struct sockaddr_storage from = { 0 };
 	socklen_t length = sizeof(from);
@@ -167,13 +139,7 @@ ping_receive(
 	if (!is_ours(echo, from.ss_family, &reply))
 		return PACKET_FOREIGN;
 	*ret_number = ntohs(reply.number);
-	*ret_from = (struct address){ .family = from.ss_family };
-	if (from.ss_family == AF_INET)
-		memcpy(ret_from->bytes,
-		    &((struct sockaddr_in *)&from)->sin_addr, 4);
-	else
-		memcpy(ret_from->bytes,
-		    &((struct sockaddr_in6 *)&from)->sin6_addr, 16);
+	*ret_from = link_address_of(&from);
 	return PACKET_OURS;
 }
 

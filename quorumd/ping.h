@@ -34,11 +34,11 @@ bool ping_open(struct echo *echo, const char *interface, struct why *why);
 void ping_close(struct echo *echo);
 
 /* Sends a ping without blocking. A failure to send looks like a lost reply. */
-void ping_send(struct echo *echo, const struct address *to, uint16_t number);
+void ping_send(struct echo *echo, const struct ip *to, uint16_t number);
 
 /* Reads one packet. PACKET_OURS is a reply to a ping of this process. */
 enum packet_origin ping_receive(
-    struct echo *echo, int fd, struct address *ret_from, uint16_t *ret_number);
+    struct echo *echo, int fd, struct ip *ret_from, uint16_t *ret_number);
 
 /*
  * Gateways are pinged regularly. Whether they answer must be known before it is

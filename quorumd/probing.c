@@ -39,12 +39,8 @@ probing_init(struct quorumd *quorumd, void (*received)(struct quorumd *quorumd),
 static uint32_t
 find_missing(const struct facts *facts)
 {
-	uint32_t all = 0;
-
-	for (unsigned i = 0; i < facts->config.nnodes && i < VOTE_NODES_MAX;
-	     i++)
-		all |= UINT32_C(1) << i;
-	return all & ~facts->members;
+	return ((UINT32_C(1) << config_count(&facts->config)) - 1) &
+	       ~facts->members;
 }
 
 static unsigned
@@ -55,12 +51,11 @@ find_self(const struct facts *facts)
 
 /* Returns the index of the node with this address, or VOTE_NODES_MAX. */
 static unsigned
-find_owner(const struct config *config, const struct address *address)
+find_owner(const struct config *config, const struct ip *address)
 {
-	for (unsigned i = 0; i < config->nnodes && i < VOTE_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(config); i++)
 		for (unsigned j = 0; j < config->nodes[i].naddresses; j++)
-			if (memcmp(&config->nodes[i].addresses[j], address,
-				sizeof(*address)) == 0)
+			if (ip_equal(&config->nodes[i].addresses[j], address))
 				return i;
 	return VOTE_NODES_MAX;
 }
@@ -83,14 +78,13 @@ count_gateways(struct quorumd *quorumd)
 }
 
 static void
-handle_echo(
-    struct quorumd *quorumd, const struct address *from, uint16_t number)
+handle_echo(struct quorumd *quorumd, const struct ip *from, uint16_t number)
 {
 	const struct setting *setting = &quorumd->facts.setting;
 	unsigned owner = find_owner(&quorumd->facts.config, from);
 
 	for (unsigned i = 0; i < setting->ngateways; i++)
-		if (memcmp(&setting->gateways[i], from, sizeof(*from)) == 0)
+		if (ip_equal(&setting->gateways[i], from))
 			ping_gateway_on_reply(&quorumd->probing.gateways[i],
 			    &setting->rules, number);
 	if (owner < VOTE_NODES_MAX)
@@ -102,7 +96,7 @@ static void
 receive_echoes(struct quorumd *quorumd, int fd)
 {
 	enum packet_origin what = PACKET_OURS;
-	struct address from;
+	struct ip from;
 	uint16_t number;
 
 	for (unsigned i = 0; i < PACKETS_AT_ONCE && what != PACKET_NONE; i++) {
@@ -131,7 +125,7 @@ echo6_ready(void *context)
 }
 
 static void
-handle_message(struct quorumd *quorumd, const struct address *from,
+handle_message(struct quorumd *quorumd, const struct ip *from,
     const void *bytes, size_t nbytes, struct moment now)
 {
 	struct facts *facts = &quorumd->facts;
@@ -154,7 +148,7 @@ receive_messages(struct quorumd *quorumd, int fd)
 {
 	uint8_t bytes[PEER_MESSAGE_BYTES_MAX];
 	enum packet_origin what = PACKET_OURS;
-	struct address from;
+	struct ip from;
 	size_t n;
 
 	for (unsigned i = 0; i < PACKETS_AT_ONCE && what != PACKET_NONE; i++) {
@@ -192,7 +186,7 @@ watch_mac(struct quorumd *quorumd, unsigned owner, const uint8_t mac[ETHER_MAC],
 }
 
 static void
-handle_arp(struct quorumd *quorumd, const struct address *from,
+handle_arp(struct quorumd *quorumd, const struct ip *from,
     const uint8_t mac[ETHER_MAC])
 {
 	const struct setting *setting = &quorumd->facts.setting;
@@ -205,7 +199,7 @@ handle_arp(struct quorumd *quorumd, const struct address *from,
 		watch_mac(quorumd, owner, mac, now);
 	}
 	for (unsigned i = 0; i < setting->ngateways; i++)
-		if (memcmp(&setting->gateways[i], from, sizeof(*from)) == 0) {
+		if (ip_equal(&setting->gateways[i], from)) {
 			if (quorumd->probing.has_mac &&
 			    memcmp(quorumd->probing.mac, mac, ETHER_MAC) != 0)
 				quorumd->facts.mac_changed = now;
@@ -219,7 +213,7 @@ ether_ready(void *context)
 {
 	struct quorumd *quorumd = context;
 	enum packet_origin what = PACKET_OURS;
-	struct address from;
+	struct ip from;
 	uint8_t mac[ETHER_MAC];
 
 	for (unsigned i = 0; i < PACKETS_AT_ONCE && what != PACKET_NONE; i++) {
@@ -374,32 +368,25 @@ ping_gateways(struct quorumd *quorumd, struct moment now)
 	count_gateways(quorumd);
 }
 
+/* Sends a ping, an ARP request or both to each address of the other nodes. */
 static void
-ping_peers(struct quorumd *quorumd)
+probe_peers(struct quorumd *quorumd, bool pings, bool asks)
 {
 	const struct config *config = &quorumd->facts.config;
+	struct probing *probing = &quorumd->probing;
 	unsigned self = find_self(&quorumd->facts);
 
-	quorumd->probing.ping++;
-	for (unsigned i = 0; i < config->nnodes && i < VOTE_NODES_MAX; i++)
+	probing->ping += pings;
+	for (unsigned i = 0; i < config_count(config); i++)
 		for (unsigned j = 0;
-		     i != self && j < config->nodes[i].naddresses; j++)
-			ping_send(&quorumd->probing.echo,
-			    &config->nodes[i].addresses[j],
-			    quorumd->probing.ping);
-}
+		     i != self && j < config->nodes[i].naddresses; j++) {
+			const struct ip *to = &config->nodes[i].addresses[j];
 
-static void
-ask_peers(struct quorumd *quorumd)
-{
-	const struct config *config = &quorumd->facts.config;
-	unsigned self = find_self(&quorumd->facts);
-
-	for (unsigned i = 0; i < config->nnodes && i < VOTE_NODES_MAX; i++)
-		for (unsigned j = 0;
-		     i != self && j < config->nodes[i].naddresses; j++)
-			ether_ask(&quorumd->probing.ether,
-			    &config->nodes[i].addresses[j]);
+			if (pings)
+				ping_send(&probing->echo, to, probing->ping);
+			if (asks)
+				ether_ask(&probing->ether, to);
+		}
 }
 
 static void
@@ -412,7 +399,7 @@ ask_gateways(struct quorumd *quorumd)
 }
 
 static void
-relay(struct quorumd *quorumd, const struct address *to, const void *payload,
+relay(struct quorumd *quorumd, const struct ip *to, const void *payload,
     size_t npayload)
 {
 	struct probing *probing = &quorumd->probing;
@@ -447,11 +434,10 @@ send_to_peers(struct quorumd *quorumd, struct peer_message *message,
 	n = peer_message_put(message, probing->key.bytes, bytes);
 	if (n == 0)
 		return;
-	for (unsigned i = 0; i < config->nnodes && i < VOTE_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(config); i++)
 		for (unsigned j = 0;
 		     i != self && j < config->nodes[i].naddresses; j++) {
-			const struct address *to =
-			    &config->nodes[i].addresses[j];
+			const struct ip *to = &config->nodes[i].addresses[j];
 
 			if (way == PEER_MESSAGE_DIRECT)
 				peer_socket_send(
@@ -499,10 +485,8 @@ probing_tick(struct quorumd *quorumd, struct moment now)
 	if (!probing->is_open)
 		return;
 	ping_gateways(quorumd, now);
-	if (is_due(&probing->pinged, PING_MS, now))
-		ping_peers(quorumd);
-	if (is_due(&probing->asked, is_urgent ? ARP_URGENT_MS : ARP_MS, now))
-		ask_peers(quorumd);
+	probe_peers(quorumd, is_due(&probing->pinged, PING_MS, now),
+	    is_due(&probing->asked, is_urgent ? ARP_URGENT_MS : ARP_MS, now));
 	if (is_due(&probing->mac_asked,
 		probing->has_mac ? MAC_MS : ARP_URGENT_MS, now))
 		ask_gateways(quorumd);

@@ -8,6 +8,7 @@
 #include "lib/loop.h"
 #include "lib/notify.h"
 #include "lib/text.h"
+#include "lib/worker.h"
 #include "quorumd/decide_device.h"
 #include "quorumd/decide_tie.h"
 #include "quorumd/declaration.h"
@@ -31,7 +32,7 @@ name_nodes(
     const struct config *config, uint32_t set, char *ret_text, size_t size)
 {
 	ret_text[0] = '\0';
-	for (unsigned i = 0; i < config->nnodes && i < VOTE_NODES_MAX; i++) {
+	for (unsigned i = 0; i < config_count(config); i++) {
 		const struct config_node *node = &config->nodes[i];
 		const char *separator = ret_text[0] != '\0' ? " " : "";
 
@@ -153,6 +154,7 @@ answer_corosync(struct quorumd *quorumd, struct moment now)
 {
 	struct casting *casting = &quorumd->casting;
 	const struct facts *facts = &quorumd->facts;
+	struct device_order order = { facts->ring, casting->verdict.cast };
 	bool is_new = !ring_equal(casting->answered, facts->ring);
 	int64_t again_ms = (int64_t)facts->config.timeout_ms / 4;
 
@@ -163,8 +165,7 @@ answer_corosync(struct quorumd *quorumd, struct moment now)
 	if (!is_new && casting->cast == casting->verdict.cast &&
 	    moment_between_ms(casting->polled, now) < again_ms)
 		return;
-	if (!device_worker_vote(
-		&quorumd->device_worker, facts->ring, casting->verdict.cast))
+	if (!worker_send(quorumd->device_fd, &order, sizeof(order)))
 		return;
 	if (is_new)
 		log_info("corosync had its answer after %d ms",
@@ -213,7 +214,7 @@ query_keeper(struct quorumd *quorumd, struct moment now)
 		return;
 	question = (struct keeper_worker_question){ vote,
 		probing_foreign(quorumd, now), casting->pair.evidence };
-	if (!keeper_worker_ask(&quorumd->keeper_worker, &question))
+	if (!worker_send(quorumd->keeper_fd, &question, sizeof(question)))
 		return;
 	casting->is_asking = true;
 	casting->asked = now;
@@ -250,8 +251,7 @@ record_working_paths(struct quorumd *quorumd, struct moment now)
 	struct facts *facts = &quorumd->facts;
 	struct peer_liveness *liveness = &facts->liveness;
 
-	for (unsigned i = 0; i < facts->config.nnodes && i < VOTE_NODES_MAX;
-	     i++) {
+	for (unsigned i = 0; i < config_count(&facts->config); i++) {
 		if ((facts->members >> i & 1) == 0)
 			continue;
 		liveness->peers[i].messages_came =
@@ -519,8 +519,8 @@ static void device_worker_ready(void *context);
 static void
 begin_device_worker(struct quorumd *quorumd, struct moment now)
 {
-	if (!start_worker(quorumd, WORKER_STARTER_DEVICE,
-		&quorumd->device_worker.fd, device_worker_ready, "corosync"))
+	if (!start_worker(quorumd, WORKER_STARTER_DEVICE, &quorumd->device_fd,
+		device_worker_ready, "corosync"))
 		return;
 	quorumd->beat = now;
 	quorumd->is_joining = false;
@@ -534,8 +534,7 @@ static void
 lose_device_worker(
     struct quorumd *quorumd, const char *sentence, struct moment now)
 {
-	loop_unwatch(quorumd->device_worker.fd);
-	device_worker_leave(&quorumd->device_worker);
+	worker_starter_leave(&quorumd->device_fd);
 	lose_corosync(quorumd, sentence, now);
 }
 
@@ -546,8 +545,8 @@ device_worker_ready(void *context)
 	static struct device_worker_event event;
 	enum worker_result what;
 
-	while ((what = device_worker_receive(
-		    &quorumd->device_worker, &event)) == WORKER_MESSAGE)
+	while ((what = worker_receive(quorumd->device_fd, &event,
+		    sizeof(event))) == WORKER_MESSAGE)
 		handle_event(quorumd, &event, moment_now());
 	if (what == WORKER_GONE)
 		lose_device_worker(quorumd,
@@ -563,12 +562,11 @@ restart_keeper_worker(struct quorumd *quorumd, struct moment now)
 {
 	struct keeper_worker_answer answer = { .ok = false };
 
-	loop_unwatch(quorumd->keeper_worker.fd);
-	keeper_worker_leave(&quorumd->keeper_worker);
+	worker_starter_leave(&quorumd->keeper_fd);
 	why_set(&answer.why, "the process that asks the keeper has ended");
 	casting_on_answer(quorumd, &answer, now);
-	(void)start_worker(quorumd, WORKER_STARTER_KEEPER,
-	    &quorumd->keeper_worker.fd, keeper_worker_ready, "the keeper");
+	(void)start_worker(quorumd, WORKER_STARTER_KEEPER, &quorumd->keeper_fd,
+	    keeper_worker_ready, "the keeper");
 }
 
 static void
@@ -579,8 +577,8 @@ keeper_worker_ready(void *context)
 	struct moment now = moment_now();
 	enum worker_result what;
 
-	while ((what = keeper_worker_receive(
-		    &quorumd->keeper_worker, &answer)) == WORKER_MESSAGE)
+	while ((what = worker_receive(quorumd->keeper_fd, &answer,
+		    sizeof(answer))) == WORKER_MESSAGE)
 		casting_on_answer(quorumd, &answer, now);
 	if (what == WORKER_GONE)
 		restart_keeper_worker(quorumd, now);
@@ -592,11 +590,10 @@ keeper_worker_ready(void *context)
 static void
 watch_workers(struct quorumd *quorumd, struct moment now)
 {
-	if (quorumd->device_worker.fd < 0)
+	if (quorumd->device_fd < 0)
 		begin_device_worker(quorumd, now);
-	else if (quorumd->device_worker.fd >= 0 && !quorumd->is_joining &&
-		 moment_between_ms(quorumd->beat, now) >
-		     facts_hung_ms(&quorumd->facts))
+	else if (!quorumd->is_joining && moment_between_ms(quorumd->beat, now) >
+					     facts_hung_ms(&quorumd->facts))
 		lose_device_worker(quorumd, "corosync does not answer", now);
 	if (quorumd->casting.is_asking &&
 	    moment_between_ms(quorumd->casting.asked, now) > INQUIRY_MS)
@@ -640,17 +637,17 @@ quorumd_start(struct quorumd *quorumd, struct why *why)
 {
 	struct moment now = moment_now();
 
-	quorumd->device_worker.fd = quorumd->keeper_worker.fd = -1;
+	quorumd->device_fd = quorumd->keeper_fd = -1;
 	peer_liveness_begin(&quorumd->facts.liveness, now);
 	quorumd->beat = quorumd->last_tick = now;
 	if (!probing_init(quorumd, on_packets, why))
 		return false;
 	why_set(why, "the processes that ask corosync and the keeper are not "
 		     "there");
-	if (!start_worker(quorumd, WORKER_STARTER_DEVICE,
-		&quorumd->device_worker.fd, device_worker_ready, "corosync") ||
-	    !start_worker(quorumd, WORKER_STARTER_KEEPER,
-		&quorumd->keeper_worker.fd, keeper_worker_ready, "the keeper"))
+	if (!start_worker(quorumd, WORKER_STARTER_DEVICE, &quorumd->device_fd,
+		device_worker_ready, "corosync") ||
+	    !start_worker(quorumd, WORKER_STARTER_KEEPER, &quorumd->keeper_fd,
+		keeper_worker_ready, "the keeper"))
 		return false;
 	on_tick(quorumd);
 	return true;
@@ -675,9 +672,7 @@ quorumd_stop(struct quorumd *quorumd)
 	if (quorumd->has_config)
 		for (unsigned i = 0; i < 3; i++)
 			probing_send_state(quorumd, moment_now());
-	loop_unwatch(quorumd->keeper_worker.fd);
-	keeper_worker_leave(&quorumd->keeper_worker);
-	loop_unwatch(quorumd->device_worker.fd);
-	device_worker_leave(&quorumd->device_worker);
+	worker_starter_leave(&quorumd->keeper_fd);
+	worker_starter_leave(&quorumd->device_fd);
 	probing_close(quorumd);
 }

@@ -76,12 +76,12 @@ struct quorumd {
 	 */
 	unsigned nmembers;
 	uint32_t members[RING_MEMBERS_MAX];
-	struct device_worker device_worker;
+	int device_fd;      /* the socket to the device worker; -1: none runs */
 	struct moment beat; /* last message of the device worker */
 	bool is_joining;    /* corosync is registering the device */
 	bool is_waiting; /* the device is not registered, so it cannot vote */
 	struct absence_log absence;
-	struct keeper_worker keeper_worker;
+	int keeper_fd; /* the socket to the keeper worker; -1: none runs */
 	struct probing probing;
 	struct casting casting;
 	struct loop_timer tick;

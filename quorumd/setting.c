@@ -11,7 +11,7 @@
 
 /*
  * These are the options of the quorum device in corosync.conf, section quorum {
- * device { gateway { ... } } }.
+ * device { gateway { ... } } }. doc/man/gaussha-quorumd.8 describes them.
  */
 
 struct quorum_params {
@@ -29,115 +29,68 @@ struct quorum_params {
 	const char *key_file;
 };
 
-extern const struct param quorum_params_rows[];
-extern const unsigned quorum_params_nrows;
-
 #define AT(field) .offset = offsetof(struct quorum_params, field)
 
-const struct param quorum_params_rows[] = {
-	{ .name = "address",
-	    .type = PARAM_TEXT,
-	    AT(address),
-	    .brief = "the gateways' addresses",
-	    .advice = "One or more IPv4 or IPv6 addresses, separated by "
-		      "blanks.  They must be routers that both halves of the "
-		      "cluster would lose in the same way as their clients "
-		      "do." },
+static const struct param rows[] = {
+	{ .name = "address", .type = PARAM_TEXT, AT(address) },
 	{ .name = "needed",
 	    .type = PARAM_COUNT,
 	    AT(needed),
 	    .fallback = "0",
 	    .min = 0,
-	    .max = 8,
-	    .brief = "how many of them must answer",
-	    .advice = "0 stands for more than half.  Fewer than that is "
-		      "refused: two halves could then each have enough." },
+	    .max = 8 },
 	{ .name = "interval_ms",
 	    .type = PARAM_COUNT,
 	    AT(interval_ms),
 	    .fallback = "300",
 	    .min = 50,
-	    .max = 5000,
-	    .brief = "milliseconds between two pings",
-	    .advice = "What is not answered by the next ping is missed." },
+	    .max = 5000 },
 	{ .name = "tries_up",
 	    .type = PARAM_COUNT,
 	    AT(tries_up),
 	    .fallback = "2",
 	    .min = 1,
-	    .max = 20,
-	    .brief = "answers in a row that make a gateway good",
-	    .advice = "" },
+	    .max = 20 },
 	{ .name = "tries_down",
 	    .type = PARAM_COUNT,
 	    AT(tries_down),
 	    .fallback = "3",
 	    .min = 1,
-	    .max = 20,
-	    .brief = "misses in a row that make a gateway bad",
-	    .advice = "tries_down times interval_ms should be less than the "
-		      "time after which corosync gives up a node: the answer "
-		      "is looked up then, and not sought." },
+	    .max = 20 },
 	{ .name = "interface",
 	    .type = PARAM_TEXT,
 	    AT(interface),
-	    .fallback = "",
-	    .brief = "the interface that pings leave by",
-	    .advice = "By default the one with a route." },
+	    .fallback = "" },
 	{ .name = "port",
 	    .type = PARAM_COUNT,
 	    AT(port),
 	    .fallback = "5415",
 	    .min = 1,
-	    .max = 65535,
-	    .brief = "the UDP port of the messages between the nodes",
-	    .advice = "The same on all nodes, and open between them." },
+	    .max = 65535 },
 	{ .name = "relay",
 	    .type = PARAM_CHOICE,
 	    AT(relay),
 	    .fallback = "on",
-	    .choices = "on off required",
-	    .brief = "whether messages are also sent through the gateway",
-	    .advice =
-		"on: also to the gateway's hardware address, so that it "
-		"routes them back to the other node.  required means on." },
-	{ .name = "single",
-	    .type = PARAM_FLAG,
-	    AT(single),
-	    .fallback = "no",
-	    .brief = "whether the gateway is one device",
-	    .advice = "yes declares that it cannot answer on both sides of a "
-		      "split.  Then either half of the nodes may continue when "
-		      "the other is silent." },
+	    .choices = "on off required" },
+	{ .name = "single", .type = PARAM_FLAG, AT(single), .fallback = "no" },
 	{ .name = "life",
 	    .type = PARAM_CHOICE,
 	    AT(life),
 	    .fallback = "any",
-	    .choices = "any signed",
-	    .brief = "which answers prove that a missing node lives",
-	    .advice =
-		"any: also pings and ARP, which any host of the network "
-		"can answer in its name; then the survivor gets no vote.  "
-		"signed: only messages with the nodes' key, if they "
-		"came until the node was lost." },
+	    .choices = "any signed" },
 	{ .name = "decision_timeout_ms",
 	    .type = PARAM_COUNT,
 	    AT(decision_timeout_ms),
 	    .fallback = "500",
 	    .min = 50,
-	    .max = 2000,
-	    .brief = "how long an answer may take when life must be looked for",
-	    .advice = "Corosync holds the cluster still meanwhile." },
+	    .max = 2000 },
 	{ .name = "key_file",
 	    .type = PARAM_TEXT,
 	    AT(key_file),
-	    .fallback = "",
-	    .brief = "the secret that all nodes share",
-	    .advice = "By default corosync's own, /etc/corosync/authkey." },
+	    .fallback = "" },
 };
 
-const unsigned quorum_params_nrows =
-    sizeof(quorum_params_rows) / sizeof(quorum_params_rows[0]);
+#define NROWS (sizeof(rows) / sizeof(rows[0]))
 
 #define BLANKS        " \t,"
 #define SYNC_LEAST_MS 1000
@@ -170,11 +123,11 @@ read_gateways(const char *text, struct setting *setting)
 
 	TEXT_COPY(copy, text);
 	while ((word = strsep(&rest, BLANKS)) != NULL) {
-		struct address address;
+		struct ip address;
 
 		if (word[0] == '\0')
 			continue;
-		if (!link_address_parse(word, &address)) {
+		if (!ip_parse(word, &address)) {
 			why_set(&setting->error,
 			    "the gateway's address \"%s\" is neither IPv4 nor "
 			    "IPv6",
@@ -200,9 +153,8 @@ warn_of_unknown_options(const struct config *config, struct setting *setting)
 	for (unsigned i = 0; i < config->nrows; i++) {
 		bool is_known = false;
 
-		for (unsigned j = 0; j < quorum_params_nrows; j++)
-			if (strcmp(config->rows[i].name,
-				quorum_params_rows[j].name) == 0)
+		for (unsigned j = 0; j < NROWS; j++)
+			if (strcmp(config->rows[i].name, rows[j].name) == 0)
 				is_known = true;
 		if (!is_known)
 			why_set(&setting->warning,
@@ -218,8 +170,8 @@ read_params(const struct config *config, struct setting *setting)
 	struct why why = { "" };
 
 	looked_up = config;
-	if (!param_read_what_fits(quorum_params_rows, quorum_params_nrows,
-		look_up, &params, sizeof(params), &why)) {
+	if (!param_read_what_fits(
+		rows, NROWS, look_up, &params, sizeof(params), &why)) {
 		why_set(&setting->error, "quorum.device.gateway: %s", why.text);
 		return;
 	}
@@ -261,7 +213,7 @@ check_quorum(const struct config *config, struct setting *setting)
 				   "quorum.device.votes must be 1");
 	if (config->nnodes > CONFIG_NODES_MAX)
 		set_error(setting, "there are more than sixteen nodes");
-	for (unsigned i = 0; i < config->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(config); i++)
 		if (config->nodes[i].votes != 1)
 			set_error(setting, "every node must have one vote");
 }

@@ -16,7 +16,7 @@
 
 struct setting {
 	unsigned ngateways;
-	struct address gateways[SETTING_GATEWAYS_MAX];
+	struct ip gateways[SETTING_GATEWAYS_MAX];
 	unsigned needed; /* how many of the gateways must answer */
 	struct gateway_rules rules;
 	char interface[CONFIG_VALUE_MAX]; /* "": the routing table decides */

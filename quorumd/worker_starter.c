@@ -9,6 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "lib/loop.h"
 #include "lib/privilege.h"
 #include "lib/why.h"
 #include "lib/worker.h"
@@ -70,45 +71,41 @@ kill_worker(pid_t *pid)
 	*pid = 0;
 }
 
+static const struct {
+	const char *name;
+	void (*serve)(int fd);
+} workers[WORKER_STARTER_KINDS] = {
+	[WORKER_STARTER_DEVICE] = { "gaussha-vote", device_worker_main },
+	[WORKER_STARTER_KEEPER] = { "gaussha-query", keeper_worker_main },
+};
+
+/* The worker that is being started, which inherits this variable. */
+static enum worker_starter_kind next_kind;
+
 /* systemd sends SIGTERM to all processes of the unit, but the daemon needs its
  * workers until it exits (decide_exit()). They end with it. */
 static void
-run_device_worker(int fd)
+run_worker(int fd)
 {
 	(void)signal(SIGTERM, SIG_IGN);
-	device_worker_main(fd);
-}
-
-static void
-run_keeper_worker(int fd)
-{
-	(void)signal(SIGTERM, SIG_IGN);
-	keeper_worker_main(fd);
+	workers[next_kind].serve(fd);
 }
 
 static void
 start_worker(int fd, enum worker_starter_kind kind)
 {
-	static const struct {
-		const char *name;
-		void (*serve)(int fd);
-	} workers[WORKER_STARTER_KINDS] = {
-		[WORKER_STARTER_DEVICE] = { "gaussha-vote", run_device_worker },
-		[WORKER_STARTER_KEEPER] = { "gaussha-query",
-		    run_keeper_worker },
-	};
 	static pid_t pids[WORKER_STARTER_KINDS];
 	struct starter_reply reply = { .result = WORKER_STARTER_LINGERS };
 	int worker_fd = -1;
 
+	next_kind = kind;
 	if (kind == WORKER_STARTER_KEEPER)
 		kill_worker(&pids[kind]);
 	if (has_ended(&pids[kind]))
-		reply.result =
-		    worker_start(workers[kind].name, workers[kind].serve,
-			&worker_fd, &pids[kind], &reply.why)
-			? WORKER_STARTER_STARTED
-			: WORKER_STARTER_FAILED;
+		reply.result = worker_start(workers[kind].name, run_worker,
+				   &worker_fd, &pids[kind], &reply.why)
+				   ? WORKER_STARTER_STARTED
+				   : WORKER_STARTER_FAILED;
 	send_reply(fd, &reply, worker_fd);
 	if (worker_fd >= 0)
 		close(worker_fd);
@@ -119,7 +116,6 @@ serve(int fd)
 {
 	struct starter_reply reply = { .result = WORKER_STARTER_FAILED };
 	uint8_t kind;
-	ssize_t n;
 
 	/* Ignore SIGTERM, because the daemon still needs this process while it
 	 * shuts down. */
@@ -128,13 +124,9 @@ serve(int fd)
 		send_reply(fd, &reply, -1);
 		_exit(1);
 	}
-	for (;;) {
-		n = recv(fd, &kind, sizeof(kind), 0);
-		if (n == (ssize_t)sizeof(kind) && kind < WORKER_STARTER_KINDS)
-			start_worker(fd, (enum worker_starter_kind)kind);
-		else if (n >= 0 || errno != EINTR)
-			_exit(0);
-	}
+	while (TEMP_FAILURE_RETRY(recv(fd, &kind, 1, 0)) == 1 &&
+	       kind < WORKER_STARTER_KINDS)
+		start_worker(fd, (enum worker_starter_kind)kind);
 }
 
 /* The code below runs in the daemon. */
@@ -163,13 +155,10 @@ receive_reply(struct starter_reply *ret_reply, int *ret_fd)
 		.msg_iovlen = 1,
 		.msg_control = &control,
 		.msg_controllen = sizeof(control) };
-	const struct cmsghdr *header;
-	ssize_t n;
+	ssize_t n =
+	    TEMP_FAILURE_RETRY(recvmsg(starter, &message, MSG_CMSG_CLOEXEC));
+	const struct cmsghdr *header = CMSG_FIRSTHDR(&message);
 
-	do
-		n = recvmsg(starter, &message, MSG_CMSG_CLOEXEC);
-	while (n < 0 && errno == EINTR);
-	header = CMSG_FIRSTHDR(&message);
 	if (header != NULL && header->cmsg_type == SCM_RIGHTS)
 		memcpy(ret_fd, CMSG_DATA(header), sizeof(*ret_fd));
 	return n == (ssize_t)sizeof(*ret_reply);
@@ -191,4 +180,13 @@ worker_starter_start(
 	}
 	why_set(why, "the process that starts it does not answer");
 	return WORKER_STARTER_FAILED;
+}
+
+void
+worker_starter_leave(int *fd)
+{
+	loop_unwatch(*fd);
+	if (*fd >= 0)
+		(void)close(*fd);
+	*fd = -1;
 }

@@ -36,4 +36,7 @@ bool worker_starter_open(struct why *why);
 enum worker_starter_result worker_starter_start(
     enum worker_starter_kind kind, int *ret_fd, struct why *why);
 
+/* Disconnects from a worker, which ends by itself. Sets *fd to -1. */
+void worker_starter_leave(int *fd);
+
 #endif

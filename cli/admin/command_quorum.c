@@ -350,7 +350,7 @@ static bool
 are_addresses(const char *text, struct why *why)
 {
 	char copy[CONFIG_VALUE_MAX], *rest = copy, *token;
-	struct address address;
+	struct ip address;
 	unsigned n = 0;
 
 	if (strlen(text) >= sizeof(copy) || strpbrk(text, "{}#\n\r") != NULL)
@@ -359,7 +359,7 @@ are_addresses(const char *text, struct why *why)
 	while ((token = strsep(&rest, " \t,")) != NULL) {
 		if (token[0] == '\0')
 			continue;
-		if (!link_address_parse(token, &address))
+		if (!ip_parse(token, &address))
 			return why_fail(
 			    why, "%s is neither IPv4 nor IPv6", token);
 		n++;

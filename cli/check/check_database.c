@@ -177,12 +177,12 @@ find_strangers(
 {
 	char hosts[8192], host[256];
 	bool is_complete = nodes[0] != '\0';
-	struct address address;
+	struct ip address;
 	int n;
 
 	TEXT_COPY(hosts, nodes);
 	for (; sscanf(nodes, "%255s%n", host, &n) == 1; nodes += n)
-		is_complete &= link_address_parse(host, &address);
+		is_complete &= ip_parse(host, &address);
 	for (unsigned i = 0; !is_complete && i < database->nhosts; i++) {
 		size_t length = strlen(hosts);
 

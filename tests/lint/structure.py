@@ -40,7 +40,7 @@ LIBRARY_USERS = {
     "corosync/votequorum.h": "cpg/votes.c quorumd/device.c",
     "corosync/cmap.h": "cpg/corosync_map.h",
     "corosync/cfg.h": "links/cmap_config.c",
-    "corosync/quorum.h": "cpg/membership.c",
+    "corosync/quorum.h": "cpg/votes.c",
     "linux/rtnetlink.h": "agents/vip/netlink.c",
     "linux/inet_diag.h": "lib/sock_diag.c",
     "linux/if_packet.h": "agents/vip/packet.c quorumd/ether.c",

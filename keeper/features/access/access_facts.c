@@ -18,7 +18,7 @@
 #define PORT_MAX 65535
 
 static void
-put_address(struct wire_out *out, const struct address *address)
+put_address(struct wire_out *out, const struct ip *address)
 {
 	wire_put(out, address->family == AF_INET6, 1);
 	for (unsigned i = 0; i < sizeof(address->bytes); i++)
@@ -26,7 +26,7 @@ put_address(struct wire_out *out, const struct address *address)
 }
 
 static void
-get_address(struct wire_in *in, struct address *address)
+get_address(struct wire_in *in, struct ip *address)
 {
 	address->family = wire_get_upto(in, 1, 1) != 0 ? AF_INET6 : AF_INET;
 	for (unsigned i = 0; i < sizeof(address->bytes); i++)
@@ -221,7 +221,7 @@ access_facts_put(
 		put_database(&out, &facts->databases[i]);
 	wire_put(&out, cluster->self, 4);
 	wire_put(&out, cluster->nnodes, 1);
-	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(cluster); i++)
 		put_node(&out, &cluster->nodes[i]);
 	return wire_end(&out);
 }
@@ -243,7 +243,7 @@ access_facts_get(
 			return false;
 	cluster->self = (uint32_t)wire_get(&packet.in, 4);
 	cluster->nnodes = (unsigned)wire_get(&packet.in, 1);
-	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(cluster); i++)
 		get_node(&packet.in, &cluster->nodes[i]);
 	move_regions(ret_facts);
 	return wire_is_read(&packet.in);
@@ -309,7 +309,7 @@ access_region_parse(const char *text, struct access_regions *regions)
 	regions->mark = access_proof_mark(text);
 	for (unsigned side = 0; side < 2; side++)
 		for (unsigned i = 0; i < parsed.sides[side].nhosts; i++)
-			if (link_address_parse(parsed.sides[side].hosts[i],
+			if (ip_parse(parsed.sides[side].hosts[i],
 				&regions->addresses[regions->n]))
 				regions->n++;
 }
@@ -446,7 +446,6 @@ is_refused(const struct access_neighbours *neighbours,
 {
 	if (report != NULL) {
 		if (report->has_database ||
-		    !close_order_is_understood(report) ||
 		    report->access.rules >= 1 + database->access)
 			return false;
 		if (report->access.problem[0] != '\0' && neighbours->is_full)
@@ -467,10 +466,10 @@ find_proof(const struct access_database *database, uint32_t id,
     const struct report *report)
 {
 	const struct access_node *former = find_node(&database->nodes, id);
-	enum access_proof proof =
-	    report == NULL
-		? ACCESS_PROOF_UNKNOWN
-		: access_proof_of_report(report, database->regions.mark);
+	enum access_proof proof = report == NULL
+				      ? ACCESS_PROOF_UNKNOWN
+				      : access_proof_of_state(&report->access,
+					    database->regions.mark);
 
 	if (proof == ACCESS_PROOF_UNKNOWN && former != NULL &&
 	    (report == NULL || report->access.rules == 0))
@@ -490,7 +489,7 @@ access_nodes_judge(const struct access_neighbours *neighbours,
 	memset(&next, 0, sizeof(next));
 	next.refuses_others =
 	    database->nodes.refuses_others || neighbours->hosts != NULL;
-	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++) {
+	for (unsigned i = 0; i < config_count(cluster); i++) {
 		const struct config_node *node = &cluster->nodes[i];
 		const struct peer *peer =
 		    peers_get(neighbours->peers, node->id);

@@ -52,9 +52,9 @@ enum access_claim {
 /* Addresses that are in replconninfo but not in Corosync's configuration, and
  * that the packet filter must admit for replication. */
 struct access_needs {
-	struct address own; /* this node's; family is 0 if there is none */
+	struct ip own; /* this node's; family is 0 if there is none */
 	unsigned npeers;
-	struct address peers[ACCESS_NEEDS_MAX];
+	struct ip peers[ACCESS_NEEDS_MAX];
 };
 
 /* Twice the addresses of one region. When a file of GaussHA 0.5.0 is read, this
@@ -69,7 +69,7 @@ struct access_regions {
 	 */
 	uint32_t mark;
 	unsigned n;
-	struct address addresses[ACCESS_REGIONS_MAX];
+	struct ip addresses[ACCESS_REGIONS_MAX];
 };
 
 /* What is known of the other nodes' packet filters: access_nodes_judge(). */

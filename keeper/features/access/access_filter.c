@@ -202,7 +202,7 @@ find_members(
 	    pause_is_ordered(
 		view_last_record(&database->view), PAUSE_BY_MAINTENANCE))
 		return;
-	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(cluster); i++)
 		if (connection_is_in_ring(
 			database->keeper, cluster->nodes[i].id))
 			neighbours->members[neighbours->nmembers++] =

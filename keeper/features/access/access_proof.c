@@ -12,22 +12,14 @@ access_proof_mark(const char *regions)
 	return hash != 0 ? hash : 1;
 }
 
-static enum access_proof
-proof_of_state(const struct access_state *state, uint32_t mark)
+enum access_proof
+access_proof_of_state(const struct access_state *state, uint32_t mark)
 {
 	if (state->rules == 1 + LOCAL_ACCESS_OWNER)
 		return state->regions == mark ? ACCESS_PROOF_FULL
 					      : ACCESS_PROOF_UNKNOWN;
 	return state->rules == 0 && state->problem[0] == '\0'
 		   ? ACCESS_PROOF_UNKNOWN
-		   : ACCESS_PROOF_WEAK;
-}
-
-enum access_proof
-access_proof_of_report(const struct report *report, uint32_t mark)
-{
-	return close_order_is_understood(report)
-		   ? proof_of_state(&report->access, mark)
 		   : ACCESS_PROOF_WEAK;
 }
 
@@ -40,7 +32,7 @@ access_proof_of_node(const struct database *database)
 		return ACCESS_PROOF_UNKNOWN;
 	if (of->local_access != LOCAL_ACCESS_OWNER)
 		return ACCESS_PROOF_WEAK;
-	return proof_of_state(
+	return access_proof_of_state(
 	    &database->access, access_proof_mark(of->regions));
 }
 

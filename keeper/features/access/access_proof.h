@@ -9,7 +9,6 @@
 #include <stdint.h>
 
 struct database;
-struct report;
 
 #define ACCESS_PROBLEM_MAX 200
 
@@ -24,14 +23,13 @@ struct access_state {
 	/*
 	 * Hash (access_proof_mark()) of the value that the resource parameter
 	 * "regions" had when the packet filter rules were written. 0 if the
-	 * node has no rules, or runs a GaussHA before 0.6.0.
+	 * node has no rules.
 	 */
 	uint32_t regions;
 };
 
 enum access_proof {
-	/* The node's rules are not written yet, or it runs GaussHA 0.5.0, whose
-	 * rules cover the other region only while the database runs. */
+	/* The node's rules are not written yet, or for other regions. */
 	ACCESS_PROOF_UNKNOWN,
 	ACCESS_PROOF_WEAK, /* other users of a node can connect */
 	/*
@@ -49,8 +47,8 @@ uint32_t access_proof_mark(const char *regions);
  * "mark" is the hash, from access_proof_mark(), of the present value of the
  * resource parameter "regions".
  */
-enum access_proof access_proof_of_report(
-    const struct report *report, uint32_t mark);
+enum access_proof access_proof_of_state(
+    const struct access_state *state, uint32_t mark);
 
 /*
  * These return how well the packet filter protects the database: on this node,

@@ -26,7 +26,7 @@ static const struct {
 
 struct address_list {
 	unsigned n;
-	struct address at[CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX];
+	struct ip at[CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX];
 };
 
 /* Writes the set NAME_ip or NAME_ip6. */
@@ -35,17 +35,15 @@ add_set(FILE *out, const char *name, unsigned protocol,
     const struct address_list *addresses)
 {
 	int family = protocols[protocol].family;
-	char text[INET6_ADDRSTRLEN];
+	char text[IP_TEXT_MAX];
 	unsigned n = 0;
 
 	fprintf(out, "set %s_%s {\ntype %s\n", name, protocols[protocol].ip,
 	    protocols[protocol].type);
 	for (unsigned i = 0; i < addresses->n; i++)
-		if (addresses->at[i].family == family &&
-		    inet_ntop(family, addresses->at[i].bytes, text,
-			sizeof(text)) != NULL)
+		if (addresses->at[i].family == family)
 			fprintf(out, "%s%s", n++ == 0 ? "elements = { " : ", ",
-			    text);
+			    ip_text(&addresses->at[i], text));
 	fprintf(out, "%s}\n", n == 0 ? "" : " }\n");
 }
 
@@ -65,7 +63,7 @@ add_node_sets(FILE *out, const struct config *cluster)
 {
 	struct address_list own = { 0 }, others = { 0 };
 
-	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(cluster); i++)
 		append_node(
 		    cluster->nodes[i].id == cluster->self ? &own : &others,
 		    &cluster->nodes[i]);
@@ -73,16 +71,6 @@ add_node_sets(FILE *out, const struct config *cluster)
 		add_set(out, "own", p, &own);
 		add_set(out, "others", p, &others);
 	}
-}
-
-static bool
-is_member(const struct config *cluster, const struct address *address)
-{
-	char text[INET6_ADDRSTRLEN];
-
-	return inet_ntop(address->family, address->bytes, text, sizeof(text)) !=
-		   NULL &&
-	       peer_host_is_member(cluster, text);
 }
 
 static bool
@@ -131,20 +119,20 @@ add_database_sets(FILE *out, const struct access_facts *facts, unsigned index)
 		{ "remote", has_regions(database), &remote },
 		{ "refused", refuses_nodes(database), &refused },
 		{ "absent", has_absent_nodes(database), &absent } };
-	char name[32];
+	char name[32], text[IP_TEXT_MAX];
 
 	for (unsigned i = 0; i < database->regions.n; i++) {
-		const struct address *address = &database->regions.addresses[i];
+		const struct ip *address = &database->regions.addresses[i];
 
 		regions.at[regions.n++] = *address;
-		if (!is_member(cluster, address))
+		if (!peer_host_is_member(cluster, ip_text(address, text)))
 			remote.at[remote.n++] = *address;
 	}
-	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(cluster); i++)
 		if (cluster->nodes[i].id != cluster->self &&
 		    access_nodes_refuse(&database->nodes, cluster->nodes[i].id))
 			append_node(&refused, &cluster->nodes[i]);
-	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(cluster); i++)
 		if (access_nodes_is_absent(
 			&database->nodes, cluster->nodes[i].id))
 			append_node(&absent, &cluster->nodes[i]);
@@ -248,17 +236,15 @@ add_forward(FILE *out, const struct access_database *database, unsigned i)
  */
 static void
 add_exceptions(FILE *out, unsigned protocol, const char *field,
-    const struct address *addresses, unsigned n)
+    const struct ip *addresses, unsigned n)
 {
 	int family = protocols[protocol].family;
-	char text[INET6_ADDRSTRLEN];
+	char text[IP_TEXT_MAX];
 
 	for (unsigned i = 0; i < n; i++)
-		if (addresses[i].family == family &&
-		    inet_ntop(family, addresses[i].bytes, text, sizeof(text)) !=
-			NULL)
+		if (addresses[i].family == family)
 			fprintf(out, "%s %s != %s ", protocols[protocol].ip,
-			    field, text);
+			    field, ip_text(&addresses[i], text));
 }
 
 /* Rejects connections from the other nodes to any address here that is not one
@@ -348,7 +334,7 @@ add_strangers(FILE *out, const struct access_database *database, unsigned i,
     unsigned protocol, const char *field)
 {
 	static const struct config no_nodes;
-	struct address named[REPLICATION_ACCESS_ADDRESSES];
+	struct ip named[REPLICATION_ACCESS_ADDRESSES];
 	const char *ip = protocols[protocol].ip;
 
 	fprintf(out, "%s %s != @others_%s %s %s != @own_%s ", ip, field, ip, ip,

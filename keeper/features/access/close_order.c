@@ -56,19 +56,10 @@ close_order_get(const struct wire_packet *packet, struct close_order *ret_order)
 }
 
 bool
-close_order_is_understood(const struct report *report)
-{
-	return strverscmp(report->version, "0.5") >= 0;
-}
-
-bool
 close_order_is_met(const struct peer *peer, enum local_access access)
 {
-	const struct report *report = &peer->report;
-
 	return access == LOCAL_ACCESS_ALL ||
-	       (peer->is_current && (report->access.rules >= 1 + access ||
-					!close_order_is_understood(report)));
+	       (peer->is_current && peer->report.access.rules >= 1 + access);
 }
 
 bool
@@ -133,31 +124,6 @@ is_sender(const struct database *database, struct moment now)
 	return true;
 }
 
-/*
- * Orders each node that does not run the database to set the packet filter
- * rules. For a node that already has the rules, the order is left out in two
- * cases: if the node runs GaussHA 0.5.0, which might then keep the rules after
- * the resource is deleted; and if any member runs a version before 0.5.0, which
- * logs each order as unreadable.
- */
-static void
-send_orders(struct database *database, struct moment now)
-{
-	enum local_access access =
-	    (enum local_access)database->registration.local_access;
-	bool is_understood = true;
-
-	PEERS_EACH_REPORTING (report, &database->peers, now)
-		is_understood &= close_order_is_understood(report);
-	PEERS_EACH_REPORTING (report, &database->peers, now)
-		if (!report->has_database && report->has_more &&
-		    report->node != database->self &&
-		    (!close_order_is_met(
-			 peers_get(&database->peers, report->node), access) ||
-			(is_understood && report->access.regions != 0)))
-			order_rules(database, report->node);
-}
-
 void
 close_order_tick(struct keeper *keeper, struct moment now)
 {
@@ -167,5 +133,8 @@ close_order_tick(struct keeper *keeper, struct moment now)
 	keeper->access_filter.ordered_at = now;
 	DATABASES_EACH (database, keeper)
 		if (is_sender(database, now))
-			send_orders(database, now);
+			PEERS_EACH_REPORTING (report, &database->peers, now)
+				if (!report->has_database &&
+				    report->node != database->self)
+					order_rules(database, report->node);
 }

@@ -20,7 +20,6 @@
 struct database;
 struct keeper;
 struct peer;
-struct report;
 struct wire_packet;
 
 #define CLOSE_ORDER_BYTES_MAX 1024
@@ -35,7 +34,7 @@ struct close_order {
 	 * nodes. */
 	char owner[ACCOUNT_NAME_MAX];
 	/* True if the next two members are valid. Only a node that runs the
-	 * database sends them, and only since GaussHA 0.6.0. */
+	 * database sends them. */
 	bool has_parameters;
 	char replication_access[REPLICATION_ACCESS_MAX];
 	char regions[REGIONS_TEXT_MAX];
@@ -49,13 +48,8 @@ size_t close_order_put(unsigned char *buf, size_t size, const char *database,
 bool close_order_get(
     const struct wire_packet *packet, struct close_order *ret_order);
 
-/* Returns false if the node runs a GaussHA before 0.5.0, which has no packet
- * filter and cannot read a close_order. */
-bool close_order_is_understood(const struct report *report);
-
 /* Returns true if the node has reported the rules for this value of
- * local_access, if that value needs none, or if the node's GaussHA is too old
- * to have any. */
+ * local_access, or if that value needs none. */
 bool close_order_is_met(const struct peer *peer, enum local_access access);
 
 /*

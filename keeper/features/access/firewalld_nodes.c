@@ -83,15 +83,13 @@ ipset_command(const struct keeper *keeper, const struct set *set,
  */
 static bool
 change_entry(const struct keeper *keeper, const struct set *set,
-    bool is_permanent, const char *verb, const struct address *address,
+    bool is_permanent, const char *verb, const struct ip *address,
     const char *entries)
 {
-	char host[INET6_ADDRSTRLEN], option[INET6_ADDRSTRLEN + 32];
+	char host[IP_TEXT_MAX], option[IP_TEXT_MAX + 32];
 
 	if (address->family != set->family ||
-	    inet_ntop(set->family, address->bytes, host, sizeof(host)) ==
-		NULL ||
-	    peer_host_is_listed(entries, host))
+	    peer_host_is_listed(entries, ip_text(address, host)))
 		return true;
 	snprintf(option, sizeof(option), "--%s-entry=%s", verb, host);
 	return ipset_command(keeper, set, is_permanent, option) != NULL;
@@ -108,7 +106,7 @@ fill_set(const struct keeper *keeper, const struct set *set, bool is_permanent,
 	static char entries[RUN_OUTPUT_MAX];
 	const char *output =
 	    ipset_command(keeper, set, is_permanent, "--get-entries");
-	struct address former[ENTRIES_MAX];
+	struct ip former[ENTRIES_MAX];
 	unsigned nformer;
 
 	if (output == NULL)

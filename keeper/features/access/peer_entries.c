@@ -59,15 +59,13 @@ read_cluster(const void *subject)
 }
 
 static void
-note_removed(struct keeper *keeper, const struct address *address)
+note_removed(struct keeper *keeper, const struct ip *address)
 {
 	struct peer_entries *state = &keeper->peer_entries;
 	struct removed_host *entry;
 	char host[PEER_HOST_MAX];
 
-	if (inet_ntop(address->family, address->bytes, host, sizeof(host)) ==
-		NULL ||
-	    peer_host_is_member(state->page, host))
+	if (peer_host_is_member(state->page, ip_text(address, host)))
 		return;
 	if (state->nremoved == REMOVED_HOSTS_MAX)
 		memmove(&state->removed[0], &state->removed[1],
@@ -110,7 +108,7 @@ static void
 note_stored(struct keeper *keeper)
 {
 	struct peer_entries *state = &keeper->peer_entries;
-	struct address former[REMOVED_HOSTS_MAX];
+	struct ip former[REMOVED_HOSTS_MAX];
 	char own[PEER_HOST_MAX];
 	unsigned n;
 
@@ -379,14 +377,13 @@ is_pending(struct keeper *keeper, const struct removed_host *removed)
 
 static void
 append_addresses(
-    char text[STORE_BYTES_MAX], const struct address *addresses, unsigned n)
+    char text[STORE_BYTES_MAX], const struct ip *addresses, unsigned n)
 {
 	char host[PEER_HOST_MAX];
 
 	for (unsigned i = 0; i < n; i++)
-		if (inet_ntop(addresses[i].family, addresses[i].bytes, host,
-			sizeof(host)) != NULL)
-			text_append(text, STORE_BYTES_MAX, "%s ", host);
+		text_append(
+		    text, STORE_BYTES_MAX, "%s ", ip_text(&addresses[i], host));
 }
 
 static void
@@ -495,36 +492,16 @@ peer_entries_tick(struct keeper *keeper, struct moment now)
 
 #define READDRESS_MS 5000
 
-/* Returns the name of a node whose GaussHA is too old to change an address in
- * the database's configuration, or NULL. That node's database would keep the
- * old address. */
-static const char *
-find_older_keeper(const struct database *database)
-{
-	const struct peers *peers = &database->peers;
-
-	for (unsigned i = 0; i < peers->npeers; i++)
-		if (peers->peer[i].is_member && peers->peer[i].has_report &&
-		    !peers->peer[i].report.has_more)
-			return peers_name(peers, peers->peer[i].node);
-	return NULL;
-}
-
 bool
 peer_readdress_request(
     struct database *database, const struct request *request, struct why *why)
 {
-	const char *old = find_older_keeper(database);
 	struct new_peer_message message;
 
 	if (!readdress_is_host(request->new_peer.from) ||
 	    !readdress_is_host(request->new_peer.to))
 		return why_fail(why, "\"%s\" and \"%s\" must be two addresses",
 		    request->new_peer.from, request->new_peer.to);
-	if (old != NULL)
-		return why_fail(why,
-		    "%s has an older GaussHA, which cannot do this: upgrade it first",
-		    old);
 	TEXT_COPY(message.from, request->new_peer.from);
 	TEXT_COPY(message.to, request->new_peer.to);
 	if (database_send_peer(database, &message))

@@ -19,22 +19,15 @@ next_host(const char **list, char ret_host[PEER_HOST_MAX])
 	return n > 0;
 }
 
-static bool
-is_same_address(const struct address *a, const struct address *b)
-{
-	return a->family == b->family &&
-	       memcmp(a->bytes, b->bytes, a->family == AF_INET ? 4 : 16) == 0;
-}
-
 /* Compares names without their domain, which Corosync's name may lack. */
 static bool
 is_same_host(const char *a, const char *b)
 {
-	struct address x, y;
+	struct ip x, y;
 	size_t n = strcspn(a, ".");
 
-	if (link_address_parse(a, &x))
-		return link_address_parse(b, &y) && is_same_address(&x, &y);
+	if (ip_parse(a, &x))
+		return ip_parse(b, &y) && ip_equal(&x, &y);
 	return n > 0 && strcspn(b, ".") == n && strncasecmp(a, b, n) == 0;
 }
 
@@ -65,13 +58,13 @@ peer_host_is_listed(const char *list, const char *host)
 static unsigned
 find_link(const struct config_node *node, const char *host)
 {
-	struct address address;
+	struct ip address;
 
-	if (!link_address_parse(host, &address))
+	if (!ip_parse(host, &address))
 		return is_same_host(host, node->name) ? 0
 						      : CONFIG_ADDRESSES_MAX;
 	for (unsigned i = 0; i < node->naddresses; i++)
-		if (is_same_address(&node->addresses[i], &address))
+		if (ip_equal(&node->addresses[i], &address))
 			return i;
 	return CONFIG_ADDRESSES_MAX;
 }
@@ -106,17 +99,18 @@ peer_host_find(const struct config *cluster, uint32_t node,
 	 * could not be resolved is left out of a node's list, and then the
 	 * index no longer identifies the link.
 	 */
-	return link < to->naddresses &&
-	       to->naddresses == cluster->nodes[self].naddresses &&
-	       !is_any_listed(to, peers) &&
-	       inet_ntop(to->addresses[link].family, to->addresses[link].bytes,
-		   ret_host, PEER_HOST_MAX) != NULL;
+	if (link >= to->naddresses ||
+	    to->naddresses != cluster->nodes[self].naddresses ||
+	    is_any_listed(to, peers))
+		return false;
+	(void)ip_text(&to->addresses[link], ret_host);
+	return true;
 }
 
 bool
 peer_host_is_member(const struct config *cluster, const char *host)
 {
-	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(cluster); i++)
 		if (find_link(&cluster->nodes[i], host) < CONFIG_ADDRESSES_MAX)
 			return true;
 	return false;
@@ -135,7 +129,7 @@ peer_host_find_stranger(const struct config *cluster, const char *list,
 bool
 peer_host_lists_all(const struct config *cluster, const char *list)
 {
-	for (unsigned i = 0; i < cluster->nnodes && i < CONFIG_NODES_MAX; i++)
+	for (unsigned i = 0; i < config_count(cluster); i++)
 		if (cluster->nodes[i].id != cluster->self &&
 		    !is_any_listed(&cluster->nodes[i], list))
 			return false;
@@ -144,15 +138,15 @@ peer_host_lists_all(const struct config *cluster, const char *list)
 
 unsigned
 peer_host_strangers(const struct config *cluster, const char *list,
-    struct address *ret_addresses, unsigned max)
+    struct ip *ret_addresses, unsigned max)
 {
 	char host[PEER_HOST_MAX];
-	struct address address;
+	struct ip address;
 	unsigned n = 0;
 
 	while (n < max && next_host(&list, host))
 		if (!peer_host_is_member(cluster, host) &&
-		    link_address_parse(host, &address))
+		    ip_parse(host, &address))
 			ret_addresses[n++] = address;
 	return n;
 }
@@ -161,13 +155,13 @@ static bool
 is_quoted(const struct config_node *node, const char *text)
 {
 	char host[PEER_HOST_MAX];
-	struct address address;
+	struct ip address;
 
 	while ((text = strchr(text, '"')) != NULL) {
 		text++;
 		snprintf(
 		    host, sizeof(host), "%.*s", (int)strcspn(text, "\""), text);
-		if (link_address_parse(host, &address) &&
+		if (ip_parse(host, &address) &&
 		    find_link(node, host) < CONFIG_ADDRESSES_MAX)
 			return true;
 	}

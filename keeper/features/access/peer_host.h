@@ -45,6 +45,6 @@ bool peer_host_quotes_all(const struct config *cluster, const char *text);
 /* Copies the list's addresses that no node has, at most max. Skips names.
  * Returns their number. */
 unsigned peer_host_strangers(const struct config *cluster, const char *list,
-    struct address *ret_addresses, unsigned max);
+    struct ip *ret_addresses, unsigned max);
 
 #endif

@@ -107,22 +107,15 @@ on_settings_read(void *context)
 	struct keeper *keeper = database->keeper;
 	struct settings_exchange *exchange = &keeper->settings_exchange;
 	const struct settings_piece *piece = &exchange->page->piece;
-	bool is_sendable;
 
 	if (!exchange->reader.is_done || !observer_sees_primary(database))
 		return;
-	is_sendable = piece->kind == PIECE_NONE || exchange->accepts_pieces;
-	if ((is_sendable && !send_settings(database, exchange->page)) ||
-	    exchange->is_logged)
+	if (!send_settings(database, exchange->page) || exchange->is_logged)
 		return;
 	exchange->is_logged = true;
 	if (piece->kind == PIECE_REFUSED)
 		log_warning("%s: a node without data gets no settings: %.100s",
 		    database->name, piece->text);
-	else if (!is_sendable)
-		log_warning(
-		    "%s: a node without data gets no settings: they are too large for its release of GaussHA, so upgrade it",
-		    database->name);
 	else
 		log_info("%s: a node without data was sent the settings",
 		    database->name);
@@ -141,7 +134,6 @@ send_own_settings(
 	    background_task_is_under_way(&exchange->reader) ||
 	    !observer_sees_primary(database))
 		return;
-	exchange->accepts_pieces = wanted->kind == PIECE_WANTED;
 	exchange->offset = wanted->offset;
 	exchange->reader.may_be_left = true;
 	keeper->io->background_task_begin(&exchange->reader, read_settings,

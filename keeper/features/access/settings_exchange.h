@@ -51,9 +51,6 @@ struct settings_exchange {
 	struct primary_settings *page;
 	/* The offset in the settings that the child process is reading. */
 	uint32_t offset;
-	/* The requester's GaussHA can receive the settings in several
-	 * pieces. */
-	bool accepts_pieces;
 	struct primary_settings received;
 	const struct database *received_for;
 	struct moment asked_at, received_at;

@@ -24,9 +24,6 @@
 /* A primary that does not answer the keeper counts as still committing if a
  * standby has received WAL from it within this time. */
 #define COMMITS_MS 10000
-/* A node that runs GaussHA 0.7.0 needs this long, five monitors, to report a
- * stalled disk. */
-#define OLDER_STALL_MS 25000
 /* A standby remembers the primary's last reported trouble for this long, which
  * covers the handover. */
 #define HANDOVER_MS 30000
@@ -291,26 +288,21 @@ before_report(const struct peer *peer, uint32_t age_ms)
 
 /*
  * Finds when the successor last passed a test, such as a disk write or a login,
- * that shows it to be free of the primary's trouble. A node that runs GaussHA
- * 0.7.0 makes no tests. Its ordinary report counts instead, once enough time
- * has passed for the same trouble to appear in it.
+ * that shows it to be free of the primary's trouble. For troubles without such
+ * a test, its ordinary report counts.
  */
 static void
 find_proof(const struct peer *peer, const struct trouble *trouble,
     struct stop_successor *successor)
 {
 	const struct report_trouble *theirs = &peer->report.trouble;
-	bool is_of_disk =
-	    trouble->kind == TROUBLE_STALL || trouble->kind == TROUBLE_HOST;
 
-	if (theirs->monitor_s != 0 && is_of_disk) {
+	if (trouble->kind == TROUBLE_STALL || trouble->kind == TROUBLE_HOST) {
 		successor->shown_at = before_report(peer, theirs->disk_age_ms);
 		successor->test_interval_ms = (int64_t)theirs->monitor_s * 1000;
-	} else if (theirs->monitor_s != 0 && trouble->kind == TROUBLE_LOGINS) {
+	} else if (trouble->kind == TROUBLE_LOGINS) {
 		successor->shown_at = before_report(peer, theirs->login_age_ms);
-	} else if (trouble->kind != TROUBLE_STALL ||
-		   moment_is_due(
-		       trouble->since, OLDER_STALL_MS, peer->received_at)) {
+	} else {
 		successor->shown_at = before_report(peer, OBSERVED_MS);
 	}
 }
@@ -549,8 +541,7 @@ age_ms(struct moment at, struct moment now)
 }
 
 /* A standby also reports itself as sick as soon as its disk stalls or its
- * logins hang. That lowers its score, and a primary that runs GaussHA 0.7.0
- * understands this flag, unlike report->trouble. */
+ * logins hang. That lowers its score. */
 void
 stop_watch_report(
     const struct database *database, struct moment now, struct report *report)

@@ -230,8 +230,7 @@ broadcast_switchover(
 		.for_ms =
 		    is_forced ? SWITCHOVER_FORCED_MS : SWITCHOVER_PLANNED_MS };
 
-	if (peers_accept_more(&database->peers))
-		TEXT_COPY(message.cause, cause);
+	TEXT_COPY(message.cause, cause);
 	return database_send_switchover(database, &message);
 }
 

@@ -55,7 +55,7 @@ wal_test_result(const struct database *database, uint32_t id, uint32_t node,
 	const struct report *primary = peers_primary(&database->peers, now);
 	const struct report_wal_test *test;
 
-	if (primary == NULL || !primary->wal_test.is_supported)
+	if (primary == NULL)
 		return WAL_TEST_IMPOSSIBLE;
 	test = &primary->wal_test;
 	if (test->id != id)

@@ -52,9 +52,7 @@ enum wal_test_result {
 	WAL_TEST_PENDING,
 	WAL_TEST_RECEIVES,
 	WAL_TEST_RECEIVES_NOTHING,
-	/* The primary cannot write a mark, or its keeper is older than 0.8.0.
-	 */
-	WAL_TEST_IMPOSSIBLE,
+	WAL_TEST_IMPOSSIBLE, /* the primary cannot write a mark */
 };
 
 /*

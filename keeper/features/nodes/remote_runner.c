@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "keeper/core/record/decide_view.h"
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_list.h"
 #include "keeper/services/group/connection.h"
@@ -29,41 +30,15 @@
 /* The command for the next child process, which inherits this variable. */
 static struct remote_call next_call;
 
-static bool
-has_keeper(const struct keeper *keeper, uint32_t node)
-{
-	const struct partition_group *group = connection_members(keeper);
-
-	for (unsigned i = 0; i < group->nnodes; i++)
-		if (group->nodes[i] == node)
-			return true;
-	return false;
-}
-
-/* Returns the GaussHA version of the node's keeper if it is too old for remote
- * commands, otherwise NULL. */
-static const char *
-find_old_release(const struct keeper *keeper, uint32_t node)
-{
-	DATABASES_EACH (database, keeper) {
-		const struct report *report =
-		    peers_find(&database->peers, node, keeper_now(keeper));
-
-		if (report != NULL && strverscmp(report->version, "0.6") < 0)
-			return report->version;
-	}
-	return NULL;
-}
-
 static enum remote_state
 send_call(
     struct keeper *keeper, const struct remote_call *call, struct why *why)
 {
-	const char *release = find_old_release(keeper, call->node);
+	const struct partition_group *members = connection_members(keeper);
 	unsigned char buf[128];
 
-	if (has_keeper(keeper, connection_nodeid(keeper)) &&
-	    !has_keeper(keeper, call->node)) {
+	if (decide_view_has(members, connection_nodeid(keeper)) &&
+	    !decide_view_has(members, call->node)) {
 		if (connection_is_in_ring(keeper, call->node)) {
 			why_set(why, "its keeper (gausshad) does not run");
 			return REMOTE_NO_KEEPER;
@@ -71,12 +46,6 @@ send_call(
 		why_set(
 		    why, "it is off, unreachable, or its cluster is stopped");
 		return REMOTE_OFFLINE;
-	}
-	if (release != NULL) {
-		why_set(why,
-		    "it runs GaussHA %s, and this needs 0.6.0 or later",
-		    release);
-		return REMOTE_TOO_OLD;
 	}
 	if (connection_send(
 		keeper, buf, remote_command_put(buf, sizeof(buf), call)))

@@ -76,10 +76,6 @@ pacemaker_gateway_next(struct pacemaker_gateway *gateway,
 	const char *relay = relay_text(values.relay);
 	char number[16];
 
-	/*
-	 * The quorum device of an older GaussHA does not report whether the
-	 * gateways relay messages, and sets both node attributes itself.
-	 */
 	if (relay == NULL)
 		return false;
 	if (!is_same(&values, &gateway->seen))

@@ -69,14 +69,8 @@ find_signing(const struct database *database, const struct region_facts *facts,
 		    COPY_KEY);
 		return;
 	}
-	if (!facts->is_reporting || is_required)
-		return;
-	if (!state->other.has_format_2)
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGION_UNSIGNED, "",
-			"the other region runs a release before 0.6.0: its notices are not signed, and its packet filter is not known"),
-		    "upgrade GaussHA on every node of that region");
-	else if (key->state == REGION_KEY_GOOD)
+	if (facts->is_reporting && !is_required &&
+	    key->state == REGION_KEY_GOOD)
 		findings_set_remedy(
 		    findings_raise_on(findings, FINDING_REGION_UNSIGNED, "",
 			"unsigned notices are accepted until every node of both regions runs its database and has the key"),

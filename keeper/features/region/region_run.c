@@ -491,7 +491,7 @@ common_veto(const struct database *database, struct moment now)
 		return "this node does not know its region: see gaussha status";
 	PEERS_EACH_REPORTING (report, peers, now)
 		if (report->has_database && report->region == 0)
-			return "a node does not have the parameter regions yet, or has a release before 0.5.0";
+			return "a node does not have the parameter regions yet";
 	return NULL;
 }
 

@@ -25,7 +25,7 @@ bool region_run_request(struct database *database,
     const struct request *request, struct moment now, struct why *why);
 
 /* Handles the request for a planned switch, which all keepers receive. A for_ms
- * of 0 withdraws the request; GaussHA before 0.8.0 ignores that. */
+ * of 0 withdraws the request. */
 void region_run_on_switch(
     struct database *database, int64_t for_ms, struct moment now);
 

@@ -351,20 +351,13 @@ region_trust_put(const struct database *database, struct region_notice *notice,
 		(void)region_signature_add(ret_text, key, host, state->port);
 }
 
-/*
- * Sends no nonce to a region that does not sign. The nonce changes the name of
- * the reading session, and GaussHA 0.5.0 would mistake that session for a
- * client's.
- */
 uint64_t
 region_trust_question(struct database *database, struct moment now)
 {
 	struct region_trust *trust = &database->region.trust;
 	uint64_t random;
 
-	if (key_of(trust) == NULL ||
-	    (trust->last == REGION_PROOF_UNSIGNED &&
-		!region_trust_is_required(database, now)))
+	if (key_of(trust) == NULL)
 		return 0;
 	if (region_signature_needs_question(&trust->questions, now) &&
 	    database->keeper->io->getrandom(
@@ -423,7 +416,7 @@ region_trust_filters(const struct database *database)
 		    database->registration.local_access == LOCAL_ACCESS_OWNER,
 		.own = access_proof_of_node(database),
 		.has_asked = has_notice || state->has_tried_all,
-		.is_reported = has_notice && state->other.has_format_2,
+		.is_reported = has_notice,
 		.other = state->other.filter,
 	};
 }

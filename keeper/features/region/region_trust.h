@@ -73,7 +73,7 @@ struct region_filter_facts {
 	/* A notice was received, or reading one was tried on each node of the
 	 * other region. */
 	bool has_asked;
-	/* The other region's last notice describes its packet filter. */
+	/* A notice was received; it describes that region's packet filter. */
 	bool is_reported;
 	enum access_proof other;
 };

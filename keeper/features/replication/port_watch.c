@@ -16,6 +16,7 @@
 #include "keeper/database.h"
 #include "keeper/keeper.h"
 #include "keeper/services/group/port_results.h"
+#include "links/config.h"
 
 /* The size of a long probe. It exceeds a jumbo frame, but not the 10000 bytes
  * that the server accepts in a first packet. */
@@ -23,26 +24,6 @@
 /* The code of the protocol's SSLRequest. The server replies to it with one
  * byte, and ignores any padding. */
 #define SSL_REQUEST_CODE 80877103
-
-union endpoint {
-	struct sockaddr any;
-	struct sockaddr_in v4;
-	struct sockaddr_in6 v6;
-};
-
-static bool
-make_endpoint(const char *address, unsigned port, union endpoint *ret_endpoint)
-{
-	memset(ret_endpoint, 0, sizeof(*ret_endpoint));
-	if (inet_pton(AF_INET, address, &ret_endpoint->v4.sin_addr) == 1) {
-		ret_endpoint->v4.sin_family = AF_INET;
-		ret_endpoint->v4.sin_port = htons((uint16_t)port);
-		return true;
-	}
-	ret_endpoint->v6.sin6_family = AF_INET6;
-	ret_endpoint->v6.sin6_port = htons((uint16_t)port);
-	return inet_pton(AF_INET6, address, &ret_endpoint->v6.sin6_addr) == 1;
-}
 
 static void
 finish_probe(struct port_probe *probe, enum port_state result)
@@ -75,23 +56,26 @@ void
 port_probe_start(struct port_probe *probe, const char *from, const char *to,
     unsigned port, bool is_long, struct moment now)
 {
-	union endpoint source, target;
+	struct sockaddr_storage source, target;
+	struct ip own, other;
+	socklen_t length;
 
 	*probe = (struct port_probe){ .is_long = is_long,
 		.deadline = moment_after(now, PORT_PROBE_MS) };
-	if (!make_endpoint(from, 0, &source) ||
-	    !make_endpoint(to, port, &target))
+	if (!ip_parse(from, &own) || !ip_parse(to, &other))
 		return;
-	probe->fd = socket(target.any.sa_family,
-	    SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	(void)link_address_to(&own, 0, &source);
+	length = link_address_to(&other, (uint16_t)port, &target);
+	probe->fd =
+	    socket(other.family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	if (probe->fd < 0)
 		return;
 	probe->is_running = true;
 	if (!is_long)
 		stay_half_open(probe->fd);
-	if (bind(probe->fd, &source.any, sizeof(source)) != 0)
+	if (bind(probe->fd, (struct sockaddr *)&source, length) != 0)
 		finish_probe(probe, PORT_UNKNOWN);
-	else if (connect(probe->fd, &target.any, sizeof(target)) != 0 &&
+	else if (connect(probe->fd, (struct sockaddr *)&target, length) != 0 &&
 		 errno != EINPROGRESS)
 		finish_probe(probe,
 		    is_network_error(errno) ? PORT_CLOSED : PORT_UNKNOWN);

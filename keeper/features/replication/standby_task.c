@@ -21,8 +21,6 @@ node_veto(const struct standby_task_facts *facts)
 	if (!facts->has_database &&
 	    !(facts->has_failed_start && facts->task == REQUEST_TASK_REBUILD))
 		return "has no database that runs: crm_mon -1 shows why, and pcs resource cleanup has it started again";
-	if (!facts->understands)
-		return "cannot do this while a node has an older GaussHA: upgrade that one first";
 	if (facts->is_primary)
 		return "is the primary: make another node the primary first, with gaussha switchover";
 	if (facts->is_busy)
@@ -153,7 +151,6 @@ gather_task_facts(const struct database *database,
 	report = &peer->report;
 	facts->is_reporting = peers_presence(peer, now) == PEERS_REPORTING;
 	facts->has_failed_start = report->defect.kind == DEFECT_FAILED;
-	facts->understands = report->has_more;
 	facts->is_primary = report_is_primary(report);
 	/*
 	 * Between two attempts of a rebuild, a node reports building without a
@@ -281,13 +278,10 @@ is_held_back(const struct database *database)
 	       is_in_any_rule(database) && !report_is_stranded(&database->own);
 }
 
-/* An agent before 0.8.0, which sends no results of its monitors, makes no such
- * check. */
 bool
 standby_task_awaits_check(const struct database *database)
 {
-	return is_held_back(database) && !database->standby_task.is_checked &&
-	       moment_is_set(database->stop_watch.monitored_at);
+	return is_held_back(database) && !database->standby_task.is_checked;
 }
 
 void

@@ -45,7 +45,6 @@ struct standby_task_facts {
 	/* Its start has failed, so Pacemaker has stopped the database. */
 	bool has_failed_start;
 	bool is_reporting;
-	bool understands; /* its keeper's GaussHA version supports tasks */
 	bool is_primary;
 	bool is_busy; /* being rebuilt or promoted, or has another task */
 	/* The standby's defect; set only if its server runs. */

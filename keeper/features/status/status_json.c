@@ -446,9 +446,7 @@ print_service(struct json *json, const struct peers *peers,
 	const struct report *primary = peers_primary(peers, now);
 
 	json_open(json, "service", '{');
-	/*
-	 * Keepers before GaussHA 0.6.0 report neither the port for clients nor
-	 * for how long commits have waited.
+	/* A primary that its keeper cannot query reports no port, and no wait.
 	 */
 	if (primary != NULL && primary->service.client_port != 0)
 		json_number(

@@ -4,7 +4,7 @@
  * node's virtual IPs, and stores the lists of all nodes (tcp_list.h).
  *
  * These workers have their own process group in Corosync. So no list passes
- * through a keeper's event loop or queue, or reaches a keeper before 0.7.0.
+ * through a keeper's event loop or queue.
  */
 #ifndef KEEPER_FEATURES_TCP_TCP_WORKER_H
 #define KEEPER_FEATURES_TCP_TCP_WORKER_H

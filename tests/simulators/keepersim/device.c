@@ -59,9 +59,8 @@ post_event(struct node *node, enum device_worker_kind kind)
 	post(node, DEVICE_COROSYNC, &kind, sizeof(kind));
 }
 
-REPLACE(enum worker_result, device_worker_receive,
-    (struct device_worker * worker UNUSED,
-	struct device_worker_event *ret_event))
+static enum worker_result
+receive_event(struct device_worker_event *ret_event)
 {
 	if (network_read(&ret_event->kind, sizeof(ret_event->kind)) !=
 	    WORKER_MESSAGE)
@@ -76,20 +75,6 @@ REPLACE(enum worker_result, device_worker_receive,
 	EACH_IN (member, here->ring_nodes)
 		ret_event->members[ret_event->nmembers++] = member->id;
 	return WORKER_MESSAGE;
-}
-
-REPLACE(bool, device_worker_vote,
-    (struct device_worker * worker UNUSED, struct ring ring, bool cast))
-{
-	corosync_vote(here, ring, cast);
-	return true;
-}
-
-REPLACE(void, device_worker_leave, (struct device_worker * worker))
-{
-	worker->fd = -1;
-	here->device.is_connected = false;
-	here->device.reloads = 0;
 }
 
 void
@@ -134,28 +119,6 @@ beat(struct node *node)
 
 /* The worker for the keeper. */
 
-REPLACE(bool, keeper_worker_ask,
-    (struct keeper_worker * worker UNUSED,
-	const struct keeper_worker_question *question))
-{
-	here->device.question = *question;
-	here->device.asked_at = world.now;
-	return true;
-}
-
-REPLACE(enum worker_result, keeper_worker_receive,
-    (struct keeper_worker * worker UNUSED,
-	struct keeper_worker_answer *ret_answer))
-{
-	return network_read(ret_answer, sizeof(*ret_answer));
-}
-
-REPLACE(void, keeper_worker_leave, (struct keeper_worker * worker))
-{
-	worker->fd = -1;
-	here->device.asked_at = 0;
-}
-
 static void
 ask_keeper(struct node *node)
 {
@@ -176,6 +139,42 @@ ask_keeper(struct node *node)
 	result.qdevice = answer.qdevice;
 	if (device->runs)
 		post(node, DEVICE_KEEPER, &result, sizeof(result));
+}
+
+/* The sockets to both workers. */
+
+REPLACE(bool, worker_send, (int fd, const void *message, size_t size UNUSED))
+{
+	const struct device_order *order = message;
+
+	if (fd == DEVICE_COROSYNC) {
+		corosync_vote(here, order->ring, order->cast);
+	} else if (fd == DEVICE_KEEPER) {
+		here->device.question =
+		    *(const struct keeper_worker_question *)message;
+		here->device.asked_at = world.now;
+	}
+	return fd >= 0;
+}
+
+REPLACE(enum worker_result, worker_receive,
+    (int fd, void *ret_message, size_t size))
+{
+	return fd == DEVICE_COROSYNC ? receive_event(ret_message)
+				     : network_read(ret_message, size);
+}
+
+REPLACE(void, worker_starter_leave, (int *fd))
+{
+	if (*fd == DEVICE_COROSYNC) {
+		here->device.is_connected = false;
+		here->device.reloads = 0;
+	} else if (*fd == DEVICE_KEEPER) {
+		here->device.asked_at = 0;
+	}
+	if (*fd > 0)
+		here->device.ready[*fd] = NULL;
+	*fd = -1;
 }
 
 /* The process. */

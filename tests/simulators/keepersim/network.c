@@ -37,7 +37,7 @@ network_read(void *ret_bytes, size_t size)
 
 static void
 send_packet(struct node *to, struct queue *inbox, enum device_port kind,
-    const struct address *from, const void *bytes, size_t size)
+    const struct ip *from, const void *bytes, size_t size)
 {
 	struct letter *letter = queue_add(
 	    inbox, world.now + 1, (int)kind, NULL, sizeof(*from) + size);
@@ -48,15 +48,15 @@ send_packet(struct node *to, struct queue *inbox, enum device_port kind,
 }
 
 static void
-send_to_device(struct node *to, enum device_port kind,
-    const struct address *from, const void *bytes, size_t size)
+send_to_device(struct node *to, enum device_port kind, const struct ip *from,
+    const void *bytes, size_t size)
 {
 	if (to->device.runs)
 		send_packet(to, &to->device.inbox, kind, from, bytes, size);
 }
 
 static enum packet_origin
-read_packet(struct address *ret_from, void *ret_bytes)
+read_packet(struct ip *ret_from, void *ret_bytes)
 {
 	if (unread == NULL)
 		return PACKET_NONE;
@@ -76,7 +76,7 @@ reaches_gateway(const struct node *node)
 
 /* Returns NULL if the running node reaches no server with this address. */
 static struct node *
-find_server(const struct address *address)
+find_server(const struct ip *address)
 {
 	EACH_NODE (node)
 		if (node->address.bytes[3] == address->bytes[3] &&
@@ -86,7 +86,7 @@ find_server(const struct address *address)
 }
 
 static bool
-answers(const struct address *address)
+answers(const struct ip *address)
 {
 	return address->bytes[3] == GATEWAY_BYTE ? reaches_gateway(here)
 						 : find_server(address) != NULL;
@@ -109,7 +109,7 @@ REPLACE(void, peer_socket_close, (struct peer_socket * socket))
 
 REPLACE(void, peer_socket_send,
     (const struct peer_socket *socket, unsigned link UNUSED,
-	const struct address *to, const void *bytes, size_t size))
+	const struct ip *to, const void *bytes, size_t size))
 {
 	struct node *node = find_server(to);
 
@@ -124,7 +124,7 @@ REPLACE(void, peer_socket_send,
 
 REPLACE(enum packet_origin, peer_socket_receive,
     (int fd UNUSED, void *bytes, size_t size UNUSED, size_t *ret_n,
-	struct address *ret_from))
+	struct ip *ret_from))
 {
 	if (unread != NULL)
 		*ret_n = unread->size - sizeof(*ret_from);
@@ -164,14 +164,14 @@ REPLACE(void, ping_close, (struct echo * echo))
 }
 
 REPLACE(void, ping_send,
-    (struct echo * echo UNUSED, const struct address *to, uint16_t number))
+    (struct echo * echo UNUSED, const struct ip *to, uint16_t number))
 {
 	if (answers(to))
 		send_to_device(here, DEVICE_PING, to, &number, sizeof(number));
 }
 
 REPLACE(enum packet_origin, ping_receive,
-    (struct echo * echo UNUSED, int fd UNUSED, struct address *ret_from,
+    (struct echo * echo UNUSED, int fd UNUSED, struct ip *ret_from,
 	uint16_t *ret_number))
 {
 	return read_packet(ret_from, ret_number);
@@ -181,7 +181,7 @@ REPLACE(enum packet_origin, ping_receive,
 
 REPLACE(bool, ether_open,
     (struct ether * ether, const struct config_node *self UNUSED,
-	const struct address gateways[] UNUSED, unsigned ngateways UNUSED,
+	const struct ip gateways[] UNUSED, unsigned ngateways UNUSED,
 	struct why *why UNUSED))
 {
 	*ether = (struct ether){ .fd = DEVICE_ARP };
@@ -193,14 +193,14 @@ REPLACE(void, ether_close, (struct ether * ether))
 	ether->fd = -1;
 }
 
-REPLACE(bool, ether_is_own, (const struct address *address))
+REPLACE(bool, ether_is_own, (const struct ip *address))
 {
 	return address->bytes[3] == here->address.bytes[3];
 }
 
 /* sender is NULL for the gateway. */
 static void
-send_arp(struct node *to, const struct node *sender, const struct address *from)
+send_arp(struct node *to, const struct node *sender, const struct ip *from)
 {
 	uint8_t mac[ETHER_MAC] = { 2, GATEWAY_BYTE, to->gateway.mac };
 
@@ -212,8 +212,7 @@ send_arp(struct node *to, const struct node *sender, const struct address *from)
 	send_to_device(to, DEVICE_ARP, from, mac, sizeof(mac));
 }
 
-REPLACE(
-    void, ether_ask, (struct ether * ether UNUSED, const struct address *whom))
+REPLACE(void, ether_ask, (struct ether * ether UNUSED, const struct ip *whom))
 {
 	EACH_IN (other, ~here->bit)
 		if (node_reaches(here, other))
@@ -223,7 +222,7 @@ REPLACE(
 }
 
 REPLACE(enum packet_origin, ether_receive,
-    (struct ether * ether UNUSED, struct address *ret_from,
+    (struct ether * ether UNUSED, struct ip *ret_from,
 	uint8_t ret_mac[ETHER_MAC]))
 {
 	return read_packet(ret_from, ret_mac);
@@ -282,9 +281,9 @@ network_reconnect(void)
 void
 network_split_gateway(unsigned nodes, int64_t pause_ms, bool has_new_mac)
 {
-	struct address gateway;
+	struct ip gateway;
 
-	(void)link_address_parse(GATEWAY, &gateway);
+	(void)ip_parse(GATEWAY, &gateway);
 	network_reconnect();
 	network_note_cut();
 	world.has_split_unseen |=

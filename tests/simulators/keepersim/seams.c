@@ -352,7 +352,7 @@ SEAM(bool, decide_roster_is_copy, (const struct roster *roster, uint32_t self))
 
 SEAM(bool, decide_peer_counts,
     (const struct facts *facts, const struct peer_message *message,
-	const struct address *from))
+	const struct ip *from))
 {
 	return seams_omission == OMIT_PEER_IDENTITY ||
 	       __real_decide_peer_counts(facts, message, from);

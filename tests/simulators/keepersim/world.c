@@ -219,7 +219,7 @@ world_add_server(void)
 	snprintf(node->host, sizeof(node->host), "192.0.2.%u", i + 1);
 	snprintf(node->application_name, sizeof(node->application_name),
 	    "dn_%x", i + 1);
-	(void)link_address_parse(node->host, &node->address);
+	(void)ip_parse(node->host, &node->address);
 	node->boots_at = node->wakes_at = NEVER;
 	server_erase(node);
 	return node;

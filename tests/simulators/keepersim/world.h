@@ -276,7 +276,7 @@ struct node {
 	unsigned bit;     /* in sets of nodes */
 	unsigned cluster; /* the nodes in its corosync.conf */
 	char name[8], host[16], application_name[8];
-	struct address address;
+	struct ip address;
 
 	bool is_on;
 	int64_t boots_at, booted_at;

@@ -9,12 +9,10 @@
 #include <unistd.h>
 
 #include "cpg/group.h"
-#include "cpg/membership.h"
 #include "cpg/votes.h"
 #include "lib/run.h"
 #include "lib/why.h"
 #include "links/cmap_config.h"
-#include "links/ring_state.h"
 #include "quorumd/device.h"
 #include "tests/unit/check.h"
 
@@ -153,15 +151,15 @@ one_that_accepts_nothing_is_told_at_last(void)
 }
 
 static bool
-is_refused(const void *connection, int listener, const char *name)
+is_refused(bool is_connected, int listener, const char *name)
 {
 	char end[64];
 	bool matches;
 
 	snprintf(end, sizeof(end),
 	    "of user 54321 has taken the name of its socket, %s", name);
-	matches = connection == NULL && HAS_STR(why.text, end) &&
-		  heard_nothing(listener);
+	matches =
+	    !is_connected && HAS_STR(why.text, end) && heard_nothing(listener);
 	why_set(&why, "%s", "");
 	return matches;
 }
@@ -180,13 +178,13 @@ nothing_is_sent_to_another_user(void)
 	cmap = listen_as("cmap", OTHER_UID);
 	alarm(10);
 	CHECK(is_refused(group_open("g", NULL, NULL, &why), cpg, "cpg"));
-	CHECK(is_refused(membership_open(NULL, NULL, &why), quorum, "quorum"));
+	CHECK(
+	    is_refused(votes_follow_quorum(NULL, &why) >= 0, quorum, "quorum"));
 	CHECK(is_refused(votes_open(1, &why), votequorum, "votequorum"));
-	CHECK(is_refused(
-	    device_open(NULL, NULL, &why), votequorum, "votequorum"));
+	CHECK(
+	    is_refused(device_open(NULL, &why) >= 0, votequorum, "votequorum"));
 	CHECK(!device_is_registered(1) && heard_nothing(votequorum));
 	CHECK(is_refused(cmap_config_open(&why), cmap, "cmap"));
-	CHECK(is_refused(ring_state_open(&why), cmap, "cmap"));
 	alarm(0);
 	close(cpg);
 	close(quorum);

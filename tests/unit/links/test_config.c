@@ -6,19 +6,19 @@
 
 #include "tests/unit/check.h"
 
-static struct address
+static struct ip
 address(const char *text)
 {
-	struct address address = { 0 };
+	struct ip address = { 0 };
 
-	CHECK(link_address_parse(text, &address));
+	CHECK(ip_parse(text, &address));
 	return address;
 }
 
 static bool
-is(const struct address *found, const char *text)
+is(const struct ip *found, const char *text)
 {
-	struct address wanted = address(text);
+	struct ip wanted = address(text);
 
 	return IS_MEM(found, &wanted, sizeof(wanted));
 }
@@ -28,7 +28,7 @@ is(const struct address *found, const char *text)
 static void
 each_link_has_its_own_family(void)
 {
-	struct address told = address("253.153.0.0"), found;
+	struct ip told = address("253.153.0.0"), found;
 
 	CHECK(link_address_read("fd99::12", false, &told, &found));
 	CHECK(is(&found, "fd99::12"));
@@ -40,7 +40,7 @@ each_link_has_its_own_family(void)
 static void
 corosync_has_resolved_the_first_name(void)
 {
-	struct address told = address("10.99.0.12"), none = { 0 }, found;
+	struct ip told = address("10.99.0.12"), none = { 0 }, found;
 
 	CHECK(link_address_read("n2", true, &told, &found));
 	CHECK(is(&found, "10.99.0.12"));
@@ -51,7 +51,7 @@ corosync_has_resolved_the_first_name(void)
 static void
 a_name_has_the_family_that_corosync_would_take(void)
 {
-	struct address found;
+	struct ip found;
 
 	CHECK(link_address_resolve("127.0.0.1", "", &found));
 	CHECK(is(&found, "127.0.0.1"));

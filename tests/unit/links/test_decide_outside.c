@@ -91,7 +91,7 @@ an_awaited_node_displaces_another_unless_there_is_a_primary(void)
 }
 
 static void
-an_older_release_makes_all_ignore_the_awaited_node(void)
+the_awaited_node_is_taken_from_the_heartbeats(void)
 {
 	static struct link_watch watch;
 	const struct moment now = { 1000000 };
@@ -106,9 +106,6 @@ an_older_release_makes_all_ignore_the_awaited_node(void)
 			    .sizes.is_reported = true } };
 	outside_facts_gather(&watch, now, &facts);
 	CHECK_EQ(facts.awaited, BIT(0));
-	watch.heartbeats.nodes[0].heartbeat.sizes.is_reported = false;
-	outside_facts_gather(&watch, now, &facts);
-	CHECK_EQ(facts.awaited, 0);
 }
 
 static void
@@ -311,7 +308,7 @@ CHECK_CASES(nobody_is_outside_where_all_hear_each_other,
     the_primary_and_a_majority_stay,
     of_two_standbys_the_one_that_could_acknowledge_stays,
     an_awaited_node_displaces_another_unless_there_is_a_primary,
-    an_older_release_makes_all_ignore_the_awaited_node,
+    the_awaited_node_is_taken_from_the_heartbeats,
     a_ring_that_holds_is_left_alone,
     a_ring_that_is_about_to_break_is_not_waited_for,
     who_is_outside_comes_back_when_it_and_all_others_hear_each_other,

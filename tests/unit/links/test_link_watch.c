@@ -36,20 +36,17 @@ begin(int fd)
 		struct config_node *node = &watch.corosync.config.nodes[i];
 
 		node->naddresses = 2;
-		CHECK(link_address_parse("127.0.0.1", node->addresses));
+		CHECK(ip_parse("127.0.0.1", node->addresses));
 	}
 	heartbeats_begin(&watch.heartbeats, 3, 2, 99, now);
 	watch.begun = now;
 	link_nonce_renew(&watch.freshness, 71, now);
 }
 
-/* A message from a list that has had a primary for longer, after these many
- * nodes have sent numbers. */
+/* A message from a list that has had a primary for longer. */
 static bool
-goes_on_after(uint32_t sender, const struct freshness_numbers *numbers,
-    uint32_t nupgraded)
+goes_on_after(uint32_t sender, const struct freshness_numbers *numbers)
 {
-	const struct freshness_numbers question = { 5, 0 };
 	struct link_message word = { .sender = sender,
 		.served_s = 3600,
 		.nnodes = 2,
@@ -61,8 +58,6 @@ goes_on_after(uint32_t sender, const struct freshness_numbers *numbers,
 
 	CHECK_EQ(socketpair(AF_UNIX, SOCK_DGRAM, 0, ends), 0);
 	begin(ends[0]);
-	for (uint32_t node = 1; node <= nupgraded; node++)
-		link_nonce_note_sender(&watch.freshness, node, &question);
 	CHECK_GT(
 	    send(ends[1], bytes, link_message_put(&word, watch.key, bytes), 0),
 	    0);
@@ -84,20 +79,18 @@ a_recorded_word_does_not_leave_this_node_out(void)
 {
 	const struct freshness_numbers recorded = { 5, 0 }, reply = { 0, 71 };
 
-	CHECK(goes_on_after(1, &recorded, 0));
-	CHECK(!goes_on_after(1, &reply, 0));
+	CHECK(goes_on_after(1, &recorded));
+	CHECK(!goes_on_after(1, &reply));
 }
 
-/* Node 4 was removed, or runs a release that sends no numbers. */
+/* Node 4 was removed. */
 static void
-a_message_without_numbers_is_not_believed_after_an_upgrade(void)
+a_message_without_numbers_is_not_believed(void)
 {
 	const struct freshness_numbers none = { 0, 0 }, reply = { 0, 71 };
 
-	CHECK(!goes_on_after(4, &none, 0));
-	CHECK(!goes_on_after(4, &none, 1));
-	CHECK(goes_on_after(4, &none, 2));
-	CHECK(!goes_on_after(4, &reply, 2));
+	CHECK(goes_on_after(4, &none));
+	CHECK(!goes_on_after(4, &reply));
 }
 
 /* Opens a socket of this host and returns its port. */
@@ -168,5 +161,5 @@ a_silent_node_is_believed_only_if_it_replies(void)
 }
 
 CHECK_CASES(a_recorded_word_does_not_leave_this_node_out,
-    a_message_without_numbers_is_not_believed_after_an_upgrade,
+    a_message_without_numbers_is_not_believed,
     a_silent_node_is_believed_only_if_it_replies)

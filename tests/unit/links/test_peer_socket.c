@@ -20,7 +20,7 @@ open_for(const char *const texts[], unsigned ntexts)
 	struct why why;
 
 	for (unsigned i = 0; i < ntexts; i++)
-		CHECK(link_address_parse(texts[i], &self.addresses[i]));
+		CHECK(ip_parse(texts[i], &self.addresses[i]));
 	CHECK(peer_socket_open(&peer_socket, &self, 0, &why));
 	return peer_socket;
 }
@@ -36,7 +36,7 @@ only_the_node_s_own_addresses_are_listened_on(void)
 	for (unsigned i = 0; i < peer_socket.n; i++) {
 		struct sockaddr_storage at = { 0 };
 		socklen_t length = sizeof(at);
-		struct address bound, wanted;
+		struct ip bound, wanted;
 
 		if (peer_socket.links[i].family == AF_INET6 &&
 		    peer_socket.links[i].fd < 0)
@@ -45,7 +45,7 @@ only_the_node_s_own_addresses_are_listened_on(void)
 			     (struct sockaddr *)&at, &length),
 		    0);
 		bound = link_address_of(&at);
-		CHECK(link_address_parse(texts[i], &wanted));
+		CHECK(ip_parse(texts[i], &wanted));
 		CHECK(IS_MEM(&bound, &wanted, sizeof(bound)));
 	}
 	peer_socket_close(&peer_socket);
@@ -67,10 +67,10 @@ the_mtu_is_known_only_for_the_family_of_a_link(void)
 {
 	struct config_node self = { .naddresses = 1 };
 	struct peer_socket peer_socket;
-	struct address other;
+	struct ip other;
 
-	CHECK(link_address_parse("127.0.0.1", &self.addresses[0]));
-	CHECK(link_address_parse("::1", &other));
+	CHECK(ip_parse("127.0.0.1", &self.addresses[0]));
+	CHECK(ip_parse("::1", &other));
 	CHECK(peer_socket_open(&peer_socket, &self, 0, NULL));
 	CHECK_GE(peer_socket_mtu(&peer_socket, 0, &self.addresses[0]), 1500);
 	CHECK_EQ(peer_socket_mtu(&peer_socket, 0, &other), 0);
@@ -123,7 +123,7 @@ static void
 a_foreign_echo_is_read_alone(void)
 {
 	struct echo echo = { .fd4 = -1, .fd6 = -1 };
-	struct address from;
+	struct ip from;
 	uint16_t number;
 	int ends[2], sent = flood(ends);
 

@@ -12,8 +12,8 @@ add(struct config *config, const char *first, const char *second)
 {
 	struct config_node *node = &config->nodes[config->nnodes++];
 
-	CHECK(link_address_parse(first, &node->addresses[0]));
-	CHECK(link_address_parse(second, &node->addresses[1]));
+	CHECK(ip_parse(first, &node->addresses[0]));
+	CHECK(ip_parse(second, &node->addresses[1]));
 	node->naddresses = 2;
 }
 
@@ -62,9 +62,9 @@ the_largest_cluster_fits(void)
 
 		node->naddresses = CONFIG_ADDRESSES_MAX;
 		for (unsigned j = 0; j < CONFIG_ADDRESSES_MAX; j++)
-			CHECK(link_address_parse(
-			    "1111:2222:3333:4444:5555:6666:7777:8888",
-			    &node->addresses[j]));
+			CHECK(
+			    ip_parse("1111:2222:3333:4444:5555:6666:7777:8888",
+				&node->addresses[j]));
 	}
 	CHECK(ring_filter_write(&config, ports, UINT32_MAX >> 1, text));
 }

@@ -57,10 +57,10 @@ a_stranger_is_named_while_it_keeps_sending(void)
 	static struct strangers strangers;
 	const struct moment begun = { 1000000 };
 	struct moment now = begun;
-	struct address address;
+	struct ip address;
 	struct why why;
 
-	CHECK(link_address_parse("10.0.0.9", &address));
+	CHECK(ip_parse("10.0.0.9", &address));
 	for (unsigned i = 0; i < 8; i++) {
 		strangers_text(&strangers, &config, now, &why);
 		CHECK_STR(why.text, "");

@@ -6,8 +6,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "lib/worker.h"
 #include "links/cmap_config.h"
-#include "links/ring_state.h"
 #include "quorumd/device.h"
 #include "tests/unit/check.h"
 
@@ -15,15 +15,13 @@
 
 /* What happens at the first vote. */
 static enum { ENDS_WITHOUT_REPLY, DEVICE_IS_REMOVED, VOTE_IS_REFUSED } fate;
-static struct device_worker worker;
+static int worker_fd;
 static pid_t worker_pid;
 
 /* In the worker's process. */
 
 static bool has_device = true;
-static struct device {
-	int ends[2]; /* the worker's and corosync's */
-} connection;
+static int ends[2]; /* the worker's and corosync's */
 static char handle;
 
 struct cmap_config *
@@ -55,40 +53,25 @@ cmap_config_read(
 	return true;
 }
 
-struct ring_state_source *
-ring_state_open(struct why *why)
-{
-	(void)why;
-	return (struct ring_state_source *)&handle;
-}
-
 void
-ring_state_close(struct ring_state_source *source)
+cmap_read_ring_shape(struct cmap_config *cmap, struct ring_shape *ret_shape)
 {
-	(void)source;
-}
-
-void
-ring_state_read_shape(
-    struct ring_state_source *source, struct ring_shape *ret_shape)
-{
-	(void)source, (void)ret_shape;
+	(void)cmap, (void)ret_shape;
 }
 
 bool
-ring_state_read(struct ring_state_source *source, const struct config *config,
+cmap_read_ring_state(struct cmap_config *cmap, const struct config *config,
     const struct ring_shape *shape, struct ring_state *ret_state)
 {
-	(void)source, (void)config, (void)shape;
+	(void)cmap, (void)config, (void)shape;
 	*ret_state = (struct ring_state){ 0 };
 	return true;
 }
 
 uint32_t
-ring_state_members(
-    struct ring_state_source *source, const struct config *config)
+cmap_read_ring_members(struct cmap_config *cmap, const struct config *config)
 {
-	(void)source, (void)config;
+	(void)cmap, (void)config;
 	return 0;
 }
 
@@ -99,55 +82,49 @@ device_is_registered(uint32_t node)
 	return true;
 }
 
-struct device *
-device_open(device_ring *on_ring, void *context, struct why *why)
+int
+device_open(device_ring *on_ring, struct why *why)
 {
 	(void)why;
-	if (socketpair(AF_UNIX, SOCK_STREAM, 0, connection.ends) != 0)
-		return NULL;
-	on_ring(context, (struct ring){ 0 }, NULL, 0);
-	return &connection;
+	if (socketpair(AF_UNIX, SOCK_STREAM, 0, ends) != 0)
+		return -1;
+	on_ring((struct ring){ 0 }, NULL, 0);
+	return ends[0];
 }
 
 /* libqb shuts the socket down too. */
 void
-device_close(struct device *device)
+device_close(void)
 {
-	(void)shutdown(device->ends[0], SHUT_RDWR);
+	(void)shutdown(ends[0], SHUT_RDWR);
 }
 
 void
-device_retire(struct device *device)
+device_retire(void)
 {
-	device_close(device);
-}
-
-int
-device_fd(const struct device *device)
-{
-	return device->ends[0];
+	device_close();
 }
 
 bool
-device_dispatch(struct device *device, struct why *why)
+device_dispatch(struct why *why)
 {
-	(void)device, (void)why;
+	(void)why;
 	return true;
 }
 
 bool
-device_ping(struct device *device, uint32_t node, struct why *why)
+device_ping(uint32_t node, struct why *why)
 {
-	(void)device, (void)node, (void)why;
+	(void)node, (void)why;
 	return true;
 }
 
 bool
-device_vote(struct device *device, struct ring ring, bool cast, struct why *why)
+device_vote(struct ring ring, bool cast, struct why *why)
 {
 	(void)ring, (void)cast;
 	if (fate == ENDS_WITHOUT_REPLY) {
-		(void)close(device->ends[1]);
+		(void)close(ends[1]);
 		for (;;)
 			(void)pause();
 	}
@@ -162,12 +139,12 @@ static enum worker_result
 await_event(enum device_worker_kind kind)
 {
 	static struct device_worker_event event;
-	struct pollfd at = { .fd = worker.fd, .events = POLLIN };
+	struct pollfd at = { .fd = worker_fd, .events = POLLIN };
 	enum worker_result result;
 
 	do {
 		(void)poll(&at, 1, PATIENCE_MS);
-		result = device_worker_receive(&worker, &event);
+		result = worker_receive(worker_fd, &event, sizeof(event));
 	} while (result == WORKER_MESSAGE && event.kind != kind);
 	return result;
 }
@@ -175,12 +152,13 @@ await_event(enum device_worker_kind kind)
 static void
 start_and_vote(void)
 {
+	const struct device_order order = { .cast = true };
 	struct why why;
 
 	CHECK(worker_start(
-	    "test-vote", device_worker_main, &worker.fd, &worker_pid, &why));
+	    "test-vote", device_worker_main, &worker_fd, &worker_pid, &why));
 	CHECK_EQ(await_event(DEVICE_WORKER_RING), WORKER_MESSAGE);
-	CHECK(device_worker_vote(&worker, (struct ring){ 0 }, true));
+	CHECK(worker_send(worker_fd, &order, sizeof(order)));
 }
 
 static void
@@ -189,7 +167,7 @@ the_end_of_corosync_is_reported_while_a_request_blocks(void)
 	fate = ENDS_WITHOUT_REPLY;
 	start_and_vote();
 	CHECK_EQ(await_event(DEVICE_WORKER_ABSENT), WORKER_GONE);
-	worker_stop(&worker.fd, &worker_pid);
+	worker_stop(&worker_fd, &worker_pid);
 }
 
 static void
@@ -200,7 +178,7 @@ a_removed_device_does_not_count_as_the_end_of_corosync(void)
 	CHECK_EQ(await_event(DEVICE_WORKER_CONFIG), WORKER_MESSAGE);
 	CHECK_EQ(await_event(DEVICE_WORKER_BEAT), WORKER_MESSAGE);
 	CHECK_EQ(await_event(DEVICE_WORKER_BEAT), WORKER_MESSAGE);
-	worker_stop(&worker.fd, &worker_pid);
+	worker_stop(&worker_fd, &worker_pid);
 }
 
 static void
@@ -210,7 +188,7 @@ the_worker_registers_again_after_a_refused_vote(void)
 	start_and_vote();
 	CHECK_EQ(await_event(DEVICE_WORKER_ABSENT), WORKER_MESSAGE);
 	CHECK_EQ(await_event(DEVICE_WORKER_RING), WORKER_MESSAGE);
-	worker_stop(&worker.fd, &worker_pid);
+	worker_stop(&worker_fd, &worker_pid);
 }
 
 CHECK_CASES(the_end_of_corosync_is_reported_while_a_request_blocks,

@@ -116,6 +116,8 @@ a_host_without_nft_does_not_warn_while_it_needs_no_rules(void)
 	CHECK_EQ(nft.nrequests, 1);
 }
 
+#define NONCE 71
+
 /* Node 2 of that cluster has served for an hour, and lists this node. */
 static void
 receive_from_cluster(uint32_t cluster)
@@ -123,6 +125,7 @@ receive_from_cluster(uint32_t cluster)
 	const struct link_message message = { .sender = 2,
 		.served_s = 3600,
 		.is_answer = true,
+		.numbers.answer = NONCE,
 		.nnodes = 2,
 		.nodes = { 1, 2 },
 		.heartbeats = { [1] = { .epoch = 5, .has_corosync = true } },
@@ -151,6 +154,7 @@ only_a_server_of_the_same_cluster_stops_this_node(void)
 
 	begin();
 	watch.order.roster.cluster = 7;
+	link_nonce_renew(&watch.freshness, NONCE, now);
 	for (int second = 0; second < 8; second++) {
 		now = moment_after(now, 1000);
 		receive_from_cluster(8);

@@ -23,12 +23,12 @@ static struct world {
 	struct link_watch nodes[NODES];
 	unsigned n, mtu[NODES], passes[NODES][NODES][LINKS];
 	unsigned percent; /* of all packets are lost at random */
-	uint32_t off, old, retransmitting, ever_outside;
+	uint32_t off, retransmitting, ever_outside;
 	unsigned npackets;
 	struct moment now;
 } world;
 
-static const struct address *
+static const struct ip *
 address_of(unsigned place)
 {
 	return &world.nodes[place].corosync.config.nodes[place].addresses[0];
@@ -37,7 +37,7 @@ address_of(unsigned place)
 /* The socket's port is the node's place. */
 unsigned
 peer_socket_mtu(
-    const struct peer_socket *socket, unsigned link, const struct address *to)
+    const struct peer_socket *socket, unsigned link, const struct ip *to)
 {
 	(void)link;
 	(void)to;
@@ -46,12 +46,11 @@ peer_socket_mtu(
 
 void
 peer_socket_send(const struct peer_socket *socket, unsigned link,
-    const struct address *to, const void *bytes, size_t nbytes)
+    const struct ip *to, const void *bytes, size_t nbytes)
 {
 	unsigned place = to->bytes[3] - 1U;
 
 	world.npackets++;
-	CHECK_EQ(world.old & BIT(place), 0);
 	if ((world.off & BIT(place)) == 0 &&
 	    nbytes + HEADER <= world.mtu[place] &&
 	    nbytes + HEADER <= world.passes[socket->port][place][link] &&
@@ -109,8 +108,7 @@ tick(unsigned place)
 
 	probes_note_retransmits(&watch->probes,
 	    watch->probes.retransmits + (world.retransmitting >> place & 1));
-	if ((world.old & BIT(place)) == 0)
-		probes_tick(watch, world.now);
+	probes_tick(watch, world.now);
 	heartbeats_judge(&watch->heartbeats, 4, UINT32_MAX);
 	own->hears &= ~watch->probes.unclear;
 	own->number++;
@@ -342,18 +340,6 @@ a_smaller_mtu_is_no_fault_unless_corosync_stalls(void)
 }
 
 static void
-no_node_is_excluded_beside_an_older_release(void)
-{
-	build(3, 1500);
-	world.old = BIT(2);
-	run(100);
-	CHECK(all_say(0, ""));
-	limit(0, FROM | TO, BOTH, 1400);
-	run(100);
-	CHECK(all_say(0, "1400 bytes") && IS_EQ(world.ever_outside, 0));
-}
-
-static void
 random_loss_and_dead_links_are_not_narrow(void)
 {
 	begin(3, 1500);
@@ -413,7 +399,6 @@ CHECK_CASES(only_the_narrow_node_is_excluded_until_it_heals,
     a_pair_is_split_only_with_a_quorum_device,
     a_limit_that_was_always_there_is_only_named,
     a_smaller_mtu_is_no_fault_unless_corosync_stalls,
-    no_node_is_excluded_beside_an_older_release,
     random_loss_and_dead_links_are_not_narrow,
     a_healthy_path_gets_one_probe_a_second,
     only_a_whole_probe_for_this_keeper_is_echoed)

@@ -124,13 +124,12 @@ only_the_node_itself_counts(void)
 	struct peer_message message = {
 		.sender = 10, .epoch = 5, .way = PEER_MESSAGE_DIRECT
 	};
-	struct address *own = facts.config.nodes[0].addresses, elsewhere;
+	struct ip *own = facts.config.nodes[0].addresses, elsewhere;
 
 	begin();
 	facts.config.nodes[0] =
 	    (struct config_node){ .id = 10, .naddresses = 1 };
-	CHECK(link_address_parse("10.0.0.1", own) &&
-	      link_address_parse("10.0.0.9", &elsewhere));
+	CHECK(ip_parse("10.0.0.1", own) && ip_parse("10.0.0.9", &elsewhere));
 	facts.qdevice.nechoes = 1;
 	facts.qdevice.echoes[0] =
 	    (struct qdevice_echo){ .node = 10, .installation = 7 };

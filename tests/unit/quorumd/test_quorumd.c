@@ -41,8 +41,8 @@ the_vote_is_repeated_within_the_former_timeout_after_a_raise(void)
 	int fds[2];
 
 	CHECK_EQ(socketpair(AF_UNIX, SOCK_SEQPACKET, 0, fds), 0);
-	quorumd.device_worker.fd = fds[0];
-	quorumd.keeper_worker.fd = -1;
+	quorumd.device_fd = fds[0];
+	quorumd.keeper_fd = -1;
 	quorumd.facts.has_corosync = true;
 	*config = (struct config){ .self = 1,
 		.nnodes = 2,

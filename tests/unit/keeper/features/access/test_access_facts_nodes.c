@@ -103,9 +103,6 @@ a_node_that_may_replicate_is_not_refused(void)
 	CHECK(!refuses(third));
 	neighbours.hosts = "10.0.0.1 10.0.0.2 db3.example.com";
 	CHECK(!refuses(third));
-	begin();
-	third->report = (struct report){ .version = "0.4.8" };
-	CHECK(!refuses(third));
 }
 
 static void
@@ -145,7 +142,7 @@ the_weakest_node_counts(void)
 	begin();
 	third->report.access = (struct access_state){ .problem = "no nft" };
 	CHECK_EQ(proof(), ACCESS_PROOF_WEAK);
-	third->report = (struct report){ .version = "0.4.8" };
+	third->report = (struct report){ .access.rules = 1 + LOCAL_ACCESS_ALL };
 	CHECK_EQ(proof(), ACCESS_PROOF_WEAK);
 }
 

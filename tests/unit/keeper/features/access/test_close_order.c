@@ -54,17 +54,14 @@ the_parameters_are_optional(void)
 static void
 a_node_must_report_rules_that_are_strict_enough(void)
 {
-	static struct peer peer = { .is_current = true,
-		.report = { .version = "0.10.0" } };
+	static struct peer peer = { .is_current = true };
 
 	CHECK(close_order_is_met(&peer, LOCAL_ACCESS_ALL));
 	CHECK(!close_order_is_met(&peer, LOCAL_ACCESS_VIP));
 	peer.report.access.rules = 1 + LOCAL_ACCESS_VIP;
 	CHECK(close_order_is_met(&peer, LOCAL_ACCESS_VIP));
 	CHECK(!close_order_is_met(&peer, LOCAL_ACCESS_OWNER));
-	strcpy(peer.report.version, "0.5.0");
-	CHECK(!close_order_is_met(&peer, LOCAL_ACCESS_OWNER));
-	strcpy(peer.report.version, "0.4.8");
+	peer.report.access.rules = 1 + LOCAL_ACCESS_OWNER;
 	CHECK(close_order_is_met(&peer, LOCAL_ACCESS_OWNER));
 	peer.is_current = false;
 	CHECK(!close_order_is_met(&peer, LOCAL_ACCESS_VIP));

@@ -16,7 +16,6 @@ healthy(enum request_task task)
 		.is_known = true,
 		.has_database = true,
 		.is_reporting = true,
-		.understands = true,
 		.has_primary = true };
 }
 
@@ -52,9 +51,6 @@ what_cannot_be_is_refused_with_its_reason(void)
 	    "n2 is the primary: make another node the primary first, with "
 	    "gaussha switchover"));
 	facts = healthy(REQUEST_TASK_RESTART);
-	facts.understands = false;
-	CHECK(says(&facts, "n2 cannot do this while a node has an older "
-			   "GaussHA: upgrade that one first"));
 	facts.is_reporting = false;
 	CHECK(says(&facts, "n2 is not online"));
 	facts.is_known = false;
