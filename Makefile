@@ -168,8 +168,7 @@ $(CATALOG): po/zh_CN.po
 	$(Q)msgfmt --check -o $@ $<
 update-po:
 	@mkdir -p $(BUILD)
-	$(Q)po/extract >$(BUILD)/gaussha.pot
-	$(Q)msgmerge --quiet po/zh_CN.po $(BUILD)/gaussha.pot | msgattrib --no-obsolete --no-wrap -o $(BUILD)/zh_CN.po
+	$(Q)po/update >$(BUILD)/zh_CN.po
 	$(Q)mv $(BUILD)/zh_CN.po po/zh_CN.po
 
 include tests/tests.mk

@@ -11,6 +11,7 @@
 #include "cli/terminal/output.h"
 #include "gauss/wal/wal_files.h"
 #include "lib/json.h"
+#include "lib/translate.h"
 
 #define TIME_MAX 40
 #define MB       (INT64_C(1024) * 1024)
@@ -100,18 +101,18 @@ remark(const struct backup_listing *listing, const struct backup *backup)
 	    backup_problem_of(listing->choice.catalog, backup);
 
 	if (backup->status == BACKUP_UNFINISHED)
-		return ", or interrupted";
+		return _(", or interrupted");
 	if (backup->status != BACKUP_GOOD)
 		return "";
 	if (problem == BACKUP_PROBLEM_PARENT)
-		return ", but its base is lost";
+		return _(", but its base is lost");
 	if (problem == BACKUP_PROBLEM_TABLESPACE)
-		return ", but lacks a tablespace";
+		return _(", but lacks a tablespace");
 	if (!backup_suits_release(backup, listing->choice.release))
-		return ", of another release of openGauss";
+		return _(", of another release of openGauss");
 	if (backup->pinned_s > listing->facts->now_s)
-		return ", pinned";
-	return backup->parent[0] != '\0' ? ", incremental" : "";
+		return _(", pinned");
+	return backup->parent[0] != '\0' ? _(", incremental") : "";
 }
 
 static const char *
@@ -147,7 +148,7 @@ print_table(const struct backup_listing *listing, FILE *out)
 
 	if (catalog->n > 0)
 		output_line_format(out, "%-7s %-24s %-24s %10s  %-24s %1s",
-		    "ID", "STARTED", "RESTORES FROM", "SIZE", "PROVEN",
+		    "ID", "STARTED", _("RESTORES FROM"), "SIZE", "PROVEN",
 		    "STATUS");
 	for (size_t i = 0; i < catalog->n; i++) {
 		const struct backup *backup = &catalog->backups[i];

@@ -93,7 +93,7 @@ end_abandoned_backup(const struct instance *owner)
 	struct why why;
 
 	if (session == NULL ||
-	    !driver_await("waiting for another gs_probackup to disconnect",
+	    !driver_await(_("waiting for another gs_probackup to disconnect"),
 		await_no_probackup, session, &why) ||
 	    !has_leftover(owner))
 		return;

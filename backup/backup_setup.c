@@ -163,7 +163,7 @@ prove(const struct backup_storage *storage, struct why *why)
 	if (file == NULL || file[0] == '\0')
 		return file != NULL;
 	path = g_build_filename(storage->place.archive, file, NULL);
-	return driver_await("waiting for the archive", look_for_file,
+	return driver_await(_("waiting for the archive"), look_for_file,
 	    &(struct storage_proof){ &storage->owner, path }, why);
 }
 
@@ -582,7 +582,7 @@ describe(void *state, const struct driver_attempt *attempt,
 	    (unsigned)timeout_s,
 	    (unsigned)((DAY_S + timeout_s - 1) / timeout_s * WAL_FILE_MB));
 	summarize(setup, &question->summary);
-	question->unapplied = "Nothing was changed.";
+	question->unapplied = _("Nothing was changed.");
 	if (!attempt->applies)
 		summary_print(&question->summary, stdout);
 	return true;
@@ -733,13 +733,13 @@ act(void *state, const struct driver_step *step, struct why *why)
 	}
 	cluster_lock_release();
 	return driver_await(
-	    "making the first backup", make_first_backup, &setup->run, why);
+	    _("making the first backup"), make_first_backup, &setup->run, why);
 }
 
 const struct driver_command backup_setup_command = {
 	.name = "backup setup",
-	.needs_root = "this command changes all nodes: run it as root",
-	.unfinished = "the setup is not finished",
+	.needs_root = N_("this command changes all nodes: run it as root"),
+	.unfinished = N_("the setup is not finished"),
 	.observe = observe,
 	.decide = decide,
 	.describe = describe,

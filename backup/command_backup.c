@@ -15,7 +15,6 @@
 #include "gauss/wal/wal_ends.h"
 #include "gauss/wal/wal_files.h"
 #include "gauss/wal/wal_verify.h"
-#include "lib/phrase.h"
 #include "lib/text.h"
 
 static struct backup_setup setup;
@@ -137,10 +136,10 @@ static const struct backup_verb {
 } verbs[] = {
 	{ "setup", set_up, NULL },
 	{ "list", list, NULL },
-	{ "now", make_now, "This would make a backup on this node." },
-	{ "off", turn_off, "This would end the scheduled backups." },
+	{ "now", make_now, N_("This would make a backup on this node.") },
+	{ "off", turn_off, N_("This would end the scheduled backups.") },
 	{ "due", make_due,
-	    "This would make or prove a backup if that is due." },
+	    N_("This would make or prove a backup if that is due.") },
 };
 
 static bool
@@ -186,8 +185,8 @@ command_backup(const struct arguments *arguments)
 			verb = &verbs[i];
 	if (!check_usage(verb, arguments, &why))
 		return usage_error(&why);
-	phrase_set(
-	    needs_root, sizeof(needs_root), "backup %s needs root", verb->name);
+	snprintf(needs_root, sizeof(needs_root), _("backup %s needs root"),
+	    verb->name);
 	if (verb->run != set_up && !driver_require_root(needs_root, &why))
 		return output_failure(&why);
 	if (verb->plan != NULL && driver_only_describes(arguments, verb->plan))

@@ -7,6 +7,7 @@
 
 #include "lib/fnv1a.h"
 #include "lib/text.h"
+#include "lib/translate.h"
 
 /* The pause after a failed attempt: before another node, or the same one. */
 #define NEXT_NODE_S 1800
@@ -93,7 +94,7 @@ decide_proving_state(const struct backup_facts *facts)
 		state.waits_s = facts->now_s;
 	if (state.begun_s != 0 && state.ended_s == 0)
 		note_end(&state, facts->now_s, PROOF_NOT_TRIED,
-		    "it was interrupted");
+		    _("it was interrupted"));
 	read_verdicts(&facts->catalog, &state);
 	return state;
 }

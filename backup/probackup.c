@@ -9,9 +9,9 @@
 
 #include "cli/terminal/progress.h"
 #include "gauss/programs/owner_process.h"
-#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/text.h"
+#include "lib/translate.h"
 
 #define THREADS_MIN 2
 #define THREADS_MAX 8
@@ -71,7 +71,7 @@ show_progress(const char *line)
 
 	if (!probackup_position_parse(line, &position))
 		return;
-	phrase_set(text, sizeof(text), "gs_probackup is %s file %u of %u",
+	snprintf(text, sizeof(text), _("gs_probackup is %s file %u of %u"),
 	    position.activity, position.file, position.nfiles);
 	progress_update(text, 0);
 }

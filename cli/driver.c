@@ -145,8 +145,8 @@ static bool has_changed;
 static const char *
 examining(const struct driver_command *command)
 {
-	return command->examining != NULL ? command->examining
-					  : "examining the cluster";
+	return command->examining != NULL ? _(command->examining)
+					  : _("examining the cluster");
 }
 
 static struct driver_step
@@ -183,7 +183,7 @@ advise(const struct drive *drive, const struct driver_step *step)
 	if (step->advice != NULL)
 		interrupt_advise(step->advice);
 	else if (has_changed)
-		interrupt_advise(advice != NULL ? advice : INTERRUPT_RESUME);
+		interrupt_advise(advice != NULL ? advice : _(INTERRUPT_RESUME));
 	else
 		interrupt_advise(INTERRUPT_UNCHANGED);
 }
@@ -241,11 +241,11 @@ ask(struct drive *drive, const struct driver_step *step, struct why *why)
 {
 	const struct driver_command *command = drive->command;
 	struct driver_question question = {
-		.text = "Make this change? Type yes:",
+		.text = N_("Make this change? Type yes:"),
 		.word = "yes",
-		.declined = { SUMMARY_DECLINED },
-		.unapplied =
-		    "Nothing was changed. To make the change, repeat the command with --apply."
+		.declined = { N_(SUMMARY_DECLINED) },
+		.unapplied = _(
+		    "Nothing was changed. To make the change, repeat the command with --apply.")
 	};
 
 	if (drive->is_confirmed || (drive->is_described && !step->asks))
@@ -324,7 +324,7 @@ fail(struct drive *drive, const struct driver_step *step, struct why *why)
 	const char *prefix = step->unfinished;
 
 	if (prefix == NULL && drive->has_acted)
-		prefix = drive->command->unfinished;
+		prefix = _(drive->command->unfinished);
 	drive->is_halfway =
 	    prefix != NULL && prefix[0] != '\0' && !step->is_harmless;
 	if (prefix != NULL && prefix[0] != '\0' && why->text[0] != '\0')
@@ -386,7 +386,7 @@ may_begin(const struct drive *drive, struct why *why)
 	const struct driver_command *command = drive->command;
 
 	if (command->needs_root != NULL &&
-	    !driver_require_root(command->needs_root, why))
+	    !driver_require_root(_(command->needs_root), why))
 		return false;
 	advise(drive, &drive->attempt.last);
 	return !driver_io.is_root() || !drive->attempt.applies ||

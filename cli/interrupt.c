@@ -7,11 +7,9 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "cli/terminal/language.h"
 #include "cli/terminal/progress.h"
 #include "lib/process.h"
-#include "lib/text.h"
-#include "lib/why.h"
+#include "lib/translate.h"
 
 /* How long child processes get to exit.  su alone takes two seconds after
  * SIGTERM. */
@@ -25,27 +23,9 @@ static const struct termios *_Atomic terminal_mode;
 static atomic_flag is_ending = ATOMIC_FLAG_INIT;
 static pid_t command;
 
-/* A signal handler cannot translate, so each text is translated when it is set.
- * There are two copies, because the handler may be reading the previous text
- * meanwhile. */
-struct shown_text {
-	char copies[2][4 * WHY_MAX];
-	unsigned n;
-};
-
+/* The signal handler cannot translate, so each text is translated when it is
+ * set. */
 static const char *beginning;
-
-static const char *
-translate(struct shown_text *shown, const char *english)
-{
-	const char *text =
-	    english == NULL ? NULL : language_translate(stderr, english);
-
-	if (text == english)
-		return english;
-	TEXT_COPY(shown->copies[++shown->n % 2], text);
-	return shown->copies[shown->n % 2];
-}
 
 static void
 write_stderr(const char *text)
@@ -109,20 +89,14 @@ interrupt_catch(void)
 void
 interrupt_advise(const char *advice)
 {
-	static struct shown_text shown, shown_beginning;
-
-	if (beginning == NULL)
-		beginning =
-		    translate(&shown_beginning, "gaussha: interrupted: ");
-	present_advice = translate(&shown, advice);
+	beginning = _("gaussha: interrupted: ");
+	present_advice = _(advice);
 }
 
 void
 interrupt_note(const char *note)
 {
-	static struct shown_text shown;
-
-	present_note = translate(&shown, note);
+	present_note = _(note);
 }
 
 void

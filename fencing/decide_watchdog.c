@@ -284,7 +284,7 @@ explain_trust(const struct watchdog_traits *device, enum watchdog_trust trust,
 		    path, device->identity,
 		    strcmp(device->identity, WATCHDOG_IPMI) == 0
 			? "action=none"
-			: "soft_noboot or soft_reboot_cmd");
+			: _("soft_noboot or soft_reboot_cmd"));
 		break;
 	case TRUST_STOPS_AT_CLOSE:
 		why_set(why,
@@ -305,7 +305,7 @@ explain_trust(const struct watchdog_traits *device, enum watchdog_trust trust,
 		    "the watchdog %s%s needs %u s to reset the node, and the lease, which follows from corosync's timings, allows %u s at most",
 		    path,
 		    driver_of(device)->stages > 1
-			? ", whose timer runs down twice,"
+			? _(", whose timer runs down twice,")
 			: "",
 		    soonest_reset_s(device), limit_s);
 		break;

@@ -23,33 +23,34 @@ static const struct {
 } kinds[] = {
 	[DEFECT_NONE] = { "", "", "", false, false },
 	[DEFECT_DEVICE] = { "quorum_device",
-	    "could not continue with half of the nodes",
-	    "run systemctl enable --now gaussha-quorumd on that node", false,
-	    false },
-	[DEFECT_DAMAGE] = { "damage", "would not start again",
-	    "put the files back, or run gaussha rebuild for that node", false,
-	    true },
-	[DEFECT_START] = { "start", "would not start again",
-	    "correct that before its server stops", false, true },
-	[DEFECT_TLS] = { "tls", "could not serve clients with TLS",
-	    "run gaussha tls renew --apply, or repair your own files, with mode 0600",
+	    N_("could not continue with half of the nodes"),
+	    N_("run systemctl enable --now gaussha-quorumd on that node"),
+	    false, false },
+	[DEFECT_DAMAGE] = { "damage", N_("would not start again"),
+	    N_("put the files back, or run gaussha rebuild for that node"),
+	    false, true },
+	[DEFECT_START] = { "start", N_("would not start again"),
+	    N_("correct that before its server stops"), false, true },
+	[DEFECT_TLS] = { "tls", N_("could not serve clients with TLS"),
+	    N_("run gaussha tls renew --apply, or repair your own files, with mode 0600"),
 	    true, false },
-	[DEFECT_DIRECTORY] = { "directory", "could not serve all data",
-	    "mount the disk; if the disk is lost, see faults/could-not-serve.md in the manual",
+	[DEFECT_DIRECTORY] = { "directory", N_("could not serve all data"),
+	    N_("mount the disk; if the disk is lost, see faults/could-not-serve.md in the manual"),
 	    true, true },
-	[DEFECT_HOST] = { "host", "could not serve",
-	    "free space, or repair the storage or the memory", true, false },
+	[DEFECT_HOST] = { "host", N_("could not serve"),
+	    N_("free space, or repair the storage or the memory"), true,
+	    false },
 	[DEFECT_SETTINGS] = { "settings",
-	    "cannot reload its settings, start again or be promoted",
-	    "correct that line; if the primary has it too, begin there", true,
-	    true },
-	[DEFECT_FAILED] = { "failed_start", "failed to start",
-	    "correct that, then run pcs resource cleanup", true, true },
-	[DEFECT_LIMITS] = { "limits", "would lose standbys as the primary",
-	    "give all nodes the same value, then run gaussha restart --node for that node",
+	    N_("cannot reload its settings, start again or be promoted"),
+	    N_("correct that line; if the primary has it too, begin there"),
+	    true, true },
+	[DEFECT_FAILED] = { "failed_start", N_("failed to start"),
+	    N_("correct that, then run pcs resource cleanup"), true, true },
+	[DEFECT_LIMITS] = { "limits", N_("would lose standbys as the primary"),
+	    N_("give all nodes the same value, then run gaussha restart --node for that node"),
 	    true, false },
-	[DEFECT_UNKNOWN] = { "unknown", "has a defect",
-	    "run gaussha check on that node", false, false },
+	[DEFECT_UNKNOWN] = { "unknown", N_("has a defect"),
+	    N_("run gaussha check on that node"), false, false },
 };
 
 void
@@ -130,14 +131,14 @@ decide_defect_text(enum defect_kind kind)
 const char *
 decide_defect_remedy(enum defect_kind kind)
 {
-	return kinds[kind].remedy;
+	return _(kinds[kind].remedy);
 }
 
 void
 decide_defect_why(
     const struct defect *defect, const char *node, struct why *ret_why)
 {
-	why_set(ret_why, "%s %s: %s", node, kinds[defect->kind].effect,
+	why_set(ret_why, "%s %s: %s", node, _(kinds[defect->kind].effect),
 	    defect->cause);
 }
 

@@ -27,8 +27,8 @@ static const struct {
 	const char *kind;
 } others[] = {
 	{ "enable_dcf", "Paxos (DCF)" },
-	{ "ss_enable_dms", "shared storage (DMS)" },
-	{ "ss_enable_dss", "shared storage (DSS)" },
+	{ "ss_enable_dms", N_("shared storage (DMS)") },
+	{ "ss_enable_dss", N_("shared storage (DSS)") },
 };
 
 #define NOTHERS (sizeof(others) / sizeof(others[0]))
@@ -50,7 +50,7 @@ instance_storage_is_supported(const struct instance *instance, struct why *why)
 		    "%s = %.16s in %s/postgresql.conf: a database on %s is not "
 		    "supported, only one that replicates to standbys",
 		    others[i].setting, settings[i].value, instance->datadir,
-		    others[i].kind);
+		    _(others[i].kind));
 	}
 	return true;
 }

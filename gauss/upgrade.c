@@ -123,15 +123,15 @@ upgrade_state_command(struct upgrade_state state)
 void
 upgrade_state_describe(struct upgrade_state state, struct why *ret_why)
 {
-	const char *progress = "is not complete";
+	const char *progress = _("is not complete");
 
 	if (state.phase == UPGRADE_APPLIED)
 		progress =
-		    "is applied; --undo goes back until you make it final";
+		    _("is applied; --undo goes back until you make it final");
 	else if (state.phase == UPGRADE_COMMITTED)
-		progress = "is committed, but not closed on all nodes";
+		progress = _("is committed, but not closed on all nodes");
 	else if (strcmp(phases[state.phase].command, UNDO) == 0)
-		progress = "is being undone";
+		progress = _("is being undone");
 	if (state.phase == UPGRADE_INVALID)
 		why_set(ret_why,
 		    "the resource's parameter \"upgrade\" has a value that gaussha upgrade did not write, so no server can start: restore the value that Pacemaker's log shows");
@@ -416,7 +416,7 @@ upgrade_remove_old_number(const struct instance *instance, struct why *why)
 	else
 		why_set(why,
 		    "the number %u is removed from bin/" OM_VERSION "%s", old,
-		    has_option ? ", and the option -u from postmaster.opts"
+		    has_option ? _(", and the option -u from postmaster.opts")
 			       : "");
 	return true;
 }

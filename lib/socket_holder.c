@@ -141,8 +141,8 @@ are_safe(const char *const *sockets, struct why *why)
 	}
 	if (!is_running)
 		why_set(why, "%s",
-		    sockets == corosyncs ? "corosync does not run"
-					 : TOOL_SOCKETS_STOPPED);
+		    sockets == corosyncs ? _("corosync does not run")
+					 : _(TOOL_SOCKETS_STOPPED));
 	return is_running;
 }
 

@@ -5,8 +5,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "lib/phrase.h"
-
 bool
 text_append(char *text, size_t size, const char *format, ...)
 {
@@ -16,9 +14,6 @@ text_append(char *text, size_t size, const char *format, ...)
 
 	va_start(args, format);
 	n = vsnprintf(text + used, size - used, format, args);
-	va_end(args);
-	va_start(args, format);
-	phrase_announce(text, used, format, args);
 	va_end(args);
 	return n >= 0 && (size_t)n < size - used;
 }

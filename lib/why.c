@@ -5,8 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lib/phrase.h"
-
 #define CUT          "(...)"
 #define CODE_AT      (WHY_MAX - 1)
 #define SENTENCE_MAX CODE_AT
@@ -29,10 +27,7 @@ why_set(struct why *why, const char *format, ...)
 	if (why == NULL)
 		return;
 	va_start(ap, format);
-	mark_cut(text, vsnprintf(text, sizeof(text), format, ap));
-	va_end(ap);
-	va_start(ap, format);
-	phrase_announce(text, 0, format, ap);
+	mark_cut(text, vsnprintf(text, sizeof(text), _(format), ap));
 	va_end(ap);
 	memcpy(why->text, text, strlen(text) + 1);
 	why->text[CODE_AT] = WHY_GENERIC;
@@ -65,7 +60,7 @@ why_prefix(struct why *why, const char *format, ...)
 	if (why == NULL)
 		return;
 	va_start(ap, format);
-	mark_cut(prefix, phrase_vset(prefix, sizeof(prefix), format, ap));
+	mark_cut(prefix, vsnprintf(prefix, sizeof(prefix), _(format), ap));
 	va_end(ap);
 	if (why->text[0] == '\0')
 		why_set(why, "%s", prefix);

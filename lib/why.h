@@ -11,6 +11,8 @@
 
 #include <stdbool.h>
 
+#include "lib/translate.h"
+
 #define WHY_MAX 512
 
 /* The kinds of failure that some caller tells apart. */
@@ -30,8 +32,8 @@ struct why {
 	char text[WHY_MAX]; /* a sentence without a full stop, or "" */
 };
 
-/* Replaces the sentence, and resets the code to WHY_GENERIC; why may be NULL. A
- * text that is too long is truncated. */
+/* Replaces the sentence, and resets the code to WHY_GENERIC; why may be NULL.
+ * The format is translated. A text that is too long is truncated. */
 void why_set(struct why *why, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

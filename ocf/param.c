@@ -106,22 +106,22 @@ parse_by_type(
 	case PARAM_FLAG:
 		return parse_flag(text, &ret_value->flag)
 			   ? NULL
-			   : "is neither true nor false";
+			   : _("is neither true nor false");
 	case PARAM_COUNT:
 		return parse_count(text, &ret_value->number)
 			   ? NULL
-			   : "is no whole number";
+			   : _("is no whole number");
 	case PARAM_SECONDS:
 		return parse_seconds(text, &ret_value->number)
 			   ? NULL
-			   : "is no time in whole seconds";
+			   : _("is no time in whole seconds");
 	case PARAM_CHOICE:
 		ret_value->text = text;
 		return text_has_word(row->choices, text)
 			   ? NULL
-			   : "is none of the choices";
+			   : _("is none of the choices");
 	}
-	return "has a type unknown to this program";
+	return _("has a type unknown to this program");
 }
 
 static bool
@@ -142,7 +142,7 @@ parse(const struct param *row, const char *text, union param_value *ret_value,
 		return why_fail(why,
 		    "parameter %s: \"%.*s%s\" is not between %u and %u%s",
 		    row->name, SHOWN_MAX, text, cut, row->min, row->max,
-		    row->type == PARAM_SECONDS ? " seconds" : "");
+		    row->type == PARAM_SECONDS ? _(" seconds") : "");
 	if (error == NULL && row->validate != NULL)
 		error = row->validate(text);
 	if (error == NULL)

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "ocf/status.h"
 
+#include "lib/translate.h"
+
 const char *
 ocf_status_text(enum ocf_status status)
 {
@@ -20,7 +22,7 @@ ocf_status_text(enum ocf_status status)
 	case OCF_ERR_CONFIGURED:
 		return "not configured as it must be";
 	case OCF_NOT_RUNNING:
-		return "not running";
+		return _("not running");
 	case OCF_RUNNING_PROMOTED:
 		return "running as promoted";
 	case OCF_FAILED_PROMOTED:

@@ -16,6 +16,7 @@
 
 #include "lib/log.h"
 #include "lib/socket_holder.h"
+#include "lib/translate.h"
 #include "protocol/keeper_socket.h"
 #include "protocol/requests.h"
 
@@ -268,8 +269,8 @@ outcome_of(const struct client_exchange *exchange, struct why *why)
 		return CLIENT_NO_KEEPER;
 	}
 	why_set(why, exchange->error == EACCES || exchange->error == EPERM
-			 ? CLIENT_DENIED
-			 : "no keeper (gausshad) runs on this node");
+			 ? _(CLIENT_DENIED)
+			 : _("no keeper (gausshad) runs on this node"));
 	return CLIENT_NO_KEEPER;
 }
 

@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lib/phrase.h"
 #include "lib/text.h"
 
 #define KIND(symbol, id, severity, places) { id, SEVERITY_##severity, places },
@@ -40,7 +39,8 @@ append(struct findings *findings, const struct finding_kind *kind,
 	finding->severity = kind->severity;
 	TEXT_COPY(finding->subject, subject);
 	TEXT_COPY(finding->node, node);
-	phrase_vset(finding->what.text, sizeof(finding->what.text), format, ap);
+	vsnprintf(
+	    finding->what.text, sizeof(finding->what.text), _(format), ap);
 	return finding;
 }
 
@@ -92,7 +92,7 @@ findings_set_remedy(struct finding *finding, const char *format, ...)
 	if (finding == NULL)
 		return;
 	va_start(ap, format);
-	if (phrase_vset(finding->remedy, REMEDY_MAX, format, ap) >= REMEDY_MAX)
+	if (vsnprintf(finding->remedy, REMEDY_MAX, _(format), ap) >= REMEDY_MAX)
 		finding->remedy[0] = '\0';
 	va_end(ap);
 }

@@ -20,14 +20,14 @@
 static const char *
 not_absolute(const char *value)
 {
-	return value[0] == '/' ? NULL : "must be an absolute path";
+	return value[0] == '/' ? NULL : _("must be an absolute path");
 }
 
 static const char *
 not_a_device(const char *value)
 {
 	return strlen(value) < REQUEST_DEVICE_MAX ? not_absolute(value)
-						  : "is too long";
+						  : _("is too long");
 }
 
 const struct param opengauss_params[OPENGAUSS_NPARAMS] = {

@@ -170,7 +170,7 @@ decide_unmet(const struct storage_permit *own,
 		return STORAGE_INHERITED;
 	why_set(why,
 	    "%s has used it within the last %d s, and may be the primary of another cluster",
-	    claim->holder.node[0] != '\0' ? claim->holder.node : "a server",
+	    claim->holder.node[0] != '\0' ? claim->holder.node : _("a server"),
 	    STORAGE_QUIET_S);
 	return STORAGE_UNDECIDED;
 }

@@ -646,7 +646,7 @@ describe_result(struct restore_state *state,
 		if (is_here)
 			why_prefix(why, "%s",
 			    facts->is_given_up ? state->progress.way_back.text
-					       : "the cluster is unchanged");
+					       : _("the cluster is unchanged"));
 		return false;
 	}
 	if (missed[0] != '\0')
@@ -718,7 +718,7 @@ describe(void *context, const struct driver_attempt *attempt,
 
 static const struct driver_command restore_command = {
 	.name = "restore",
-	.needs_root = "restore changes the cluster: run it as root",
+	.needs_root = N_("restore changes the cluster: run it as root"),
 	.observe = observe,
 	.decide = decide,
 	.describe = describe,
@@ -851,7 +851,7 @@ command_restore(const struct arguments *arguments)
 		return restore_abandon(arguments);
 	if (state.order.is_trial &&
 	    driver_only_describes(arguments,
-		"This would restore a backup beside the database, and delete the result."))
+		_("This would restore a backup beside the database, and delete the result.")))
 		return 0;
 	if (state.order.is_trial)
 		return restore_proof_trial(

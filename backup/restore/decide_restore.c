@@ -12,17 +12,22 @@ static const char *
 cluster_veto(const struct restore_facts *facts)
 {
 	if (!facts->has_majority)
-		return "the keepers have no majority: start more nodes, or see gaussha survive";
+		return _(
+		    "the keepers have no majority: start more nodes, or see gaussha survive");
 	if (facts->is_paused)
-		return "promotions are paused: run gaussha resume, or end Pacemaker's maintenance";
+		return _(
+		    "promotions are paused: run gaussha resume, or end Pacemaker's maintenance");
 	if (facts->is_mixed)
-		return "the nodes have different releases of GaussHA: finish the upgrade first";
+		return _(
+		    "the nodes have different releases of GaussHA: finish the upgrade first");
 	if (facts->is_lite)
-		return "the other nodes must be rebuilt, and mode=lite forbids that";
+		return _(
+		    "the other nodes must be rebuilt, and mode=lite forbids that");
 	if (facts->follows_region)
-		return "this region does not lead: restore in the other one";
+		return _("this region does not lead: restore in the other one");
 	if (facts->is_cascade)
-		return "this node is a cascaded standby and is never promoted: restore on another node";
+		return _(
+		    "this node is a cascaded standby and is never promoted: restore on another node");
 	return NULL;
 }
 
@@ -257,23 +262,23 @@ act(enum restore_action action, const struct restore_facts *facts,
 			       action != RESTORE_PROMOTE &&
 			       action != RESTORE_ORDER,
 		.must_finish = action == RESTORE_HALT || action == RESTORE_STOP,
-		.advice = STOPPED };
+		.advice = _(STOPPED) };
 
 	if (action <= RESTORE_ACCEPT && progress->is_elsewhere) {
-		step.advice = INTERRUPT_REPEAT;
+		step.advice = _(INTERRUPT_REPEAT);
 		step.is_harmless = true;
 	} else if (action <= RESTORE_ACCEPT && action != RESTORE_HALT &&
 		   action != RESTORE_GIVE_UP && !facts->is_given_up) {
-		step.advice = UNCHANGED "; " INTERRUPT_REPEAT;
-		step.unfinished = UNCHANGED;
+		step.advice = _(UNCHANGED "; " INTERRUPT_REPEAT);
+		step.unfinished = _(UNCHANGED);
 		step.is_harmless = true;
 	} else if (action <= RESTORE_KEEP)
 		step.unfinished = progress->way_back.text;
 	else if (action <= RESTORE_MOVE)
 		step.unfinished =
-		    "the database is stopped; run the command again";
+		    _("the database is stopped; run the command again");
 	else
-		step.unfinished = "not finished; run the command again";
+		step.unfinished = _("not finished; run the command again");
 	return step;
 }
 
@@ -389,24 +394,26 @@ follow_step(const struct restore_facts *facts,
 		} else if (progress->rebuilds >= REBUILDS_HELD ||
 			   attempt->has_waited)
 			step = act(RESTORE_REPORT, facts, progress);
-		step.advice = RESTORED
-		    ", but the standbys do not have it yet; " INTERRUPT_REPEAT;
+		step.advice = _(RESTORED
+		    ", but the standbys do not have it yet; " INTERRUPT_REPEAT);
 		return step;
 	}
 	if (progress->rebuilds == REBUILDS_DONE) {
 		why_set(why,
 		    progress->only_finishes
-			? "The earlier restore of %s is finished, and needs a new backup. Any commits made since that restore are still there."
+			? _("The earlier restore of %s is finished, and needs a new backup. Any commits made since that restore are still there.")
 		    : facts->has_scheduled_backups
-			? "%s is restored. A new backup follows by itself. Within a minute gaussha status begins to warn that there is none, until that backup is made."
-			: "%s is restored. Make a new base backup now.",
+			? _("%s is restored. A new backup follows by itself. Within a minute gaussha status begins to warn that there is none, until that backup is made.")
+			: _("%s is restored. Make a new base backup now."),
 		    facts->name);
 		return (struct driver_step){ .verdict = DRIVER_DONE };
 	}
 	return (struct driver_step){ .verdict = DRIVER_REFUSE,
-		.unfinished = progress->rebuilds == REBUILDS_HELD ? RESTORED
-								  : RESTORED
-				  ", and the rebuilds continue by themselves" };
+		.unfinished =
+		    progress->rebuilds == REBUILDS_HELD
+			? _(RESTORED)
+			: _(RESTORED
+			      ", and the rebuilds continue by themselves") };
 }
 
 struct driver_step

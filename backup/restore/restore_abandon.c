@@ -8,6 +8,7 @@
 #include "backup/restore/restore_unpack.h"
 #include "cli/arguments.h"
 #include "gauss/owner.h"
+#include "lib/translate.h"
 
 struct abandon {
 	struct restore_order order;
@@ -153,8 +154,8 @@ restore_abandon(const struct arguments *arguments)
 {
 	static const struct driver_command command = {
 		.name = "restore --abandon",
-		.needs_root = "restore changes the cluster: run it as root",
-		.unfinished = "not finished; run the command again",
+		.needs_root = N_("restore changes the cluster: run it as root"),
+		.unfinished = N_("not finished; run the command again"),
 		.observe = observe,
 		.decide = decide,
 		.describe = describe,

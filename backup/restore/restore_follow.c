@@ -65,7 +65,7 @@ restore_follow_promotion(struct restore *restore, struct why *why)
 {
 	struct why reason;
 
-	if (driver_await("waiting for the restored database to start",
+	if (driver_await(_("waiting for the restored database to start"),
 		try_promotion, restore, why))
 		return true;
 	if (pacemaker_find_exit_reason(
@@ -256,7 +256,7 @@ restore_follow_order(const struct restore *restore,
 
 	return (member->fate != FATE_COPIED ||
 		   restore_nodes_keep(restore, member->name, why)) &&
-	       driver_await("waiting for the keeper (gausshad) to answer",
+	       driver_await(_("waiting for the keeper (gausshad) to answer"),
 		   try_order, &order, why);
 }
 
@@ -282,7 +282,7 @@ print_kept(const struct restore *restore, const struct restore_member *member,
 	else
 		language_print(stdout,
 		    "%s: %sif there is room, its former data is kept in %s\n",
-		    name, runs ? "" : "is rebuilt later; ", path);
+		    name, runs ? "" : _("is rebuilt later; "), path);
 }
 
 void

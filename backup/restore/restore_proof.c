@@ -113,7 +113,7 @@ prepare(struct proof *proof, struct why *why)
 {
 	struct restore *restore = &proof->restore;
 
-	return driver_await("waiting for another trial on this node to end",
+	return driver_await(_("waiting for another trial on this node to end"),
 		   try_turn, proof, why) &&
 	       restore_observe(&proof->order, restore, why) &&
 	       (!restore->facts.exists ||
@@ -159,7 +159,7 @@ has_reached(struct proof *proof, struct why *why)
 	       why_fail(why,
 		   "the archive does not lead to the primary's present WAL: the replay ended at the file %s, so a file there is missing, damaged, or from another server",
 		   result->log.last_wal[0] != '\0' ? result->log.last_wal
-						   : "of the backup");
+						   : _("of the backup"));
 }
 
 static bool
@@ -244,7 +244,7 @@ keep_log(const struct instance *directory, bool has_passed, struct why *why)
 	if (has_passed)
 		(void)unlink(kept);
 	else if (rename(log, kept) == 0)
-		(void)TEXT_APPEND(why->text, "; see %s", kept);
+		(void)TEXT_APPEND(why->text, _("; see %s"), kept);
 	owner_euid_restore(&saved);
 }
 
@@ -350,7 +350,7 @@ restore_proof_trial(
 	char text[RESTORE_TIME_TEXT_MAX];
 
 	if (!driver_require_root(
-		"a trial restore starts a server: run it as root", why))
+		_("a trial restore starts a server: run it as root"), why))
 		return false;
 	interrupt_advise(
 	    "the trial's directory and its server may be left; type the same command again, which deletes them");

@@ -9,7 +9,6 @@
 #include "backup/restore/restore_time.h"
 #include "cli/driver.h"
 #include "cli/terminal/language.h"
-#include "lib/phrase.h"
 #include "lib/text.h"
 
 static const char *
@@ -263,8 +262,8 @@ restore_question_fill(const struct restore *restore,
 	char time[RESTORE_TIME_TEXT_MAX], keeping[WHY_MAX / 2] = "";
 	struct why waits;
 
-	phrase_set(question->text, sizeof(question->text),
-	    "Restore %s on all nodes? Type the name of this node, %s:",
+	snprintf(question->text, sizeof(question->text),
+	    _("Restore %s on all nodes? Type the name of this node, %s:"),
 	    restore->resource.name, restore->node);
 	question->word = restore->node;
 	why_set(&question->declined,

@@ -30,7 +30,6 @@
 #include "gauss/sessions/session.h"
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/replconninfo.h"
-#include "lib/phrase.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -369,8 +368,9 @@ show_position(const struct instance *instance, struct recovery_log *log)
 	restore_result_follow_log(instance, log);
 	if (strcmp(before, log->last_wal) == 0)
 		return false;
-	phrase_set(position, sizeof(position),
-	    "waiting for the backup to replay the WAL file %s", log->last_wal);
+	snprintf(position, sizeof(position),
+	    _("waiting for the backup to replay the WAL file %s"),
+	    log->last_wal);
 	progress_update(position, 0);
 	return true;
 }
@@ -407,7 +407,8 @@ await_end(const struct restore *restore, struct why *why)
 	restore_result_follow_log(instance, &log);
 	if (restore->order.is_trial)
 		return why_fail(why, "the recovery has failed: %s",
-		    log.error[0] == '\0' ? "its server has ended" : log.error);
+		    log.error[0] == '\0' ? _("its server has ended")
+					 : log.error);
 	return why_fail(why, "the recovery has failed, see %.200s/" LOG "%s%s",
 	    instance->datadir, log.error[0] == '\0' ? "" : ": ", log.error);
 }

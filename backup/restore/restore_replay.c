@@ -18,7 +18,6 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/wal/wal_history.h"
-#include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -134,7 +133,7 @@ search_files(struct replay *replay)
 		fd = open_file(replay, begin, &files[replay->n]);
 		if (fd < 0)
 			break;
-		phrase_set(text, sizeof(text), "reading the WAL file %s",
+		snprintf(text, sizeof(text), _("reading the WAL file %s"),
 		    files[replay->n++].name);
 		progress_update(text, 0);
 		goes_on = wal_records_add_file(

@@ -444,9 +444,10 @@ restore_result_print(const struct restore_result *result)
 
 	if (!result->facts.has_conf)
 		target =
-		    "the end of its own WAL, since it has no recovery.conf";
+		    _("the end of its own WAL, since it has no recovery.conf");
 	else if (!result->facts.has_target)
-		target = "the end of the archive, since recovery.conf has none";
+		target =
+		    _("the end of the archive, since recovery.conf has none");
 	language_line(stdout, "The target: %s", target);
 	if (last[0] == '\0')
 		language_line(

@@ -9,7 +9,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -437,14 +436,14 @@ restore_time_age(time_t seconds, char ret_text[RESTORE_TIME_TEXT_MAX])
 	const long s = seconds > 0 ? (long)seconds : 0;
 
 	if (s < 120)
-		phrase_set(ret_text, size, "%ld s", s);
+		snprintf(ret_text, size, _("%ld s"), s);
 	else if (s < HOUR_S)
-		phrase_set(ret_text, size, "%ld min", s / 60);
+		snprintf(ret_text, size, _("%ld min"), s / 60);
 	else if (s < 2 * DAY_S)
-		phrase_set(ret_text, size, "%ld h %ld min", s / HOUR_S,
+		snprintf(ret_text, size, _("%ld h %ld min"), s / HOUR_S,
 		    s % HOUR_S / 60);
 	else
-		phrase_set(ret_text, size, "%ld d %ld h", s / DAY_S,
+		snprintf(ret_text, size, _("%ld d %ld h"), s / DAY_S,
 		    s % DAY_S / HOUR_S);
 	return ret_text;
 }

@@ -281,8 +281,8 @@ run_probackup(const struct restore *restore, const char *argv[],
 	/* The next attempt skips a backup that is marked as corrupt. */
 	if (*ret_is_damaged && restore_mirror_pass_on_damage(restore, mirror) &&
 	    !restore->order.is_trial)
-		(void)TEXT_APPEND(
-		    why->text, " Repeat the command to use an earlier backup");
+		(void)TEXT_APPEND(why->text,
+		    _(" Repeat the command to use an earlier backup"));
 	return false;
 }
 

@@ -14,7 +14,6 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
-#include "lib/phrase.h"
 #include "lib/why.h"
 
 /* The mark DAMAGED or another character, and then the reason. */
@@ -130,8 +129,8 @@ visit_relation(void *context, const char *const columns[])
 		if (columns[i] == NULL)
 			return false;
 	state->last_oid = strtoul(columns[0], NULL, 10);
-	phrase_set(position, sizeof(position),
-	    "reading table %u, in the database %.64s", state->ntables + 1,
+	snprintf(position, sizeof(position),
+	    _("reading table %u, in the database %.64s"), state->ntables + 1,
 	    state->database);
 	progress_update(position, 0);
 	why_set(&why, "a prepared transaction has locked it");

@@ -293,7 +293,7 @@ delete_copy(void *context, const struct driver_step *step, struct why *why)
 
 static const struct driver_command delete_command = {
 	.name = "copy delete",
-	.needs_root = "copy delete needs root",
+	.needs_root = N_("copy delete needs root"),
 	.lock = LOCK_NODE,
 	.observe = observe_deletion,
 	.describe = describe_deletion,
@@ -337,8 +337,8 @@ command_copy(const struct arguments *arguments)
 	if (strcmp(arguments->operand, "delete") == 0)
 		return driver_run(&delete_command, &deletion, arguments, true);
 	if (driver_only_describes(
-		arguments, opens ? "This would start a server in the copy."
-				 : "This would stop the copy's server."))
+		arguments, opens ? _("This would start a server in the copy.")
+				 : _("This would stop the copy's server.")))
 		return 0;
 	interrupt_advise(
 	    "the copy's server may be running; type the same command again, or stop it with gaussha copy close");

@@ -251,9 +251,10 @@ int
 command_declare(const struct arguments *arguments, bool is_single)
 {
 	static const struct driver_command command = { .name = "quorum declare",
-		.needs_root = "this command changes all nodes: run it as root",
-		.examining = "examining the nodes",
-		.unfinished = INTERRUPT_RESUME,
+		.needs_root =
+		    N_("this command changes all nodes: run it as root"),
+		.examining = N_("examining the nodes"),
+		.unfinished = N_(INTERRUPT_RESUME),
 		.observe = observe,
 		.decide = decide,
 		.describe = describe,

@@ -82,7 +82,7 @@ pause_set(const char *database, bool paused)
 	     request_pause(&selection, paused, &why);
 	if (ok)
 		language_print(stdout, "promotions of %s are %s\n",
-		    selection.name, paused ? "paused" : "allowed");
+		    selection.name, paused ? _("paused") : _("allowed"));
 	selection_close(&selection);
 	return ok ? 0 : output_failure(&why);
 }
@@ -91,7 +91,7 @@ int
 command_pause(const struct arguments *arguments)
 {
 	if (driver_only_describes(arguments,
-		"This would forbid all promotions until gaussha resume."))
+		_("This would forbid all promotions until gaussha resume.")))
 		return 0;
 	return pause_set(arguments->operand, true);
 }
@@ -100,7 +100,7 @@ int
 command_resume(const struct arguments *arguments)
 {
 	if (driver_only_describes(
-		arguments, "This would allow promotions again."))
+		arguments, _("This would allow promotions again.")))
 		return 0;
 	return pause_set(arguments->operand, false);
 }

@@ -8,7 +8,6 @@
 #include "cli/driver.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
-#include "lib/phrase.h"
 #include "lib/why.h"
 
 struct forcing {
@@ -34,7 +33,7 @@ describe(void *context, const struct driver_attempt *attempt,
 	const struct forcing *forcing = context;
 	const struct selection *selection = &forcing->selection;
 	const char *node = forcing->arguments->force;
-	const char *loss = "no acknowledged commit is lost";
+	const char *loss = _("no acknowledged commit is lost");
 	struct summary *summary = &question->summary;
 
 	(void)attempt, (void)step;
@@ -45,7 +44,7 @@ describe(void *context, const struct driver_attempt *attempt,
 		language_line(stdout, "%s", why->text);
 		break;
 	case DATA_LOSS_POSSIBLE:
-		loss = "acknowledged commits may be lost";
+		loss = _("acknowledged commits may be lost");
 		language_line(stdout,
 		    "Acknowledged commits may be lost if %s is promoted:",
 		    node);
@@ -54,8 +53,8 @@ describe(void *context, const struct driver_attempt *attempt,
 		break;
 	}
 	(void)fflush(stdout);
-	phrase_set(question->text, sizeof(question->text),
-	    "Promote %s of %s? Type the name of the node:", node,
+	snprintf(question->text, sizeof(question->text),
+	    _("Promote %s of %s? Type the name of the node:"), node,
 	    selection->name);
 	question->word = node;
 	question->keeps_facts = true;
@@ -85,7 +84,8 @@ act(void *context, const struct driver_step *step, struct why *why)
 static const struct driver_command promote = { .name = "promote --force",
 	.lock = LOCK_EMERGENCY,
 	.goes_on = true,
-	.advice = "a promotion that has begun continues: see gaussha status",
+	.advice =
+	    N_("a promotion that has begun continues: see gaussha status"),
 	.observe = observe,
 	.describe = describe,
 	.act = act };

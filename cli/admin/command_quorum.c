@@ -26,7 +26,6 @@
 #include "cli/tool.h"
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
-#include "lib/phrase.h"
 #include "lib/privilege.h"
 #include "lib/run.h"
 #include "lib/why.h"
@@ -206,8 +205,8 @@ print_conditions(const char *node, const struct answer *answer)
 
 	put_age(answer->heard_ms, last_seen, sizeof(last_seen));
 	put_age(answer->alone_ms, alone, sizeof(alone));
-	phrase_set(line, sizeof(line),
-	    "%s was last heard at %s. Check the machine itself, not only the network. It must have been without power since before %s. If it ran longer, it may have served clients alone, and only it has their last commits: start it instead. If it still runs, both nodes may serve clients.",
+	snprintf(line, sizeof(line),
+	    _("%s was last heard at %s. Check the machine itself, not only the network. It must have been without power since before %s. If it ran longer, it may have served clients alone, and only it has their last commits: start it instead. If it still runs, both nodes may serve clients."),
 	    node, last_seen, alone);
 	output_line(stdout, line);
 	(void)fflush(stdout);
@@ -232,9 +231,9 @@ describe_confirmation(void *context, const struct driver_attempt *attempt,
 	(void)attempt, (void)step, (void)why;
 	print_conditions(node, &confirmation->answer);
 	put_age(confirmation->answer.alone_ms, alone, sizeof(alone));
-	phrase_set(question->text, sizeof(question->text),
-	    "%s has been off since before %s? Type the name of the node:", node,
-	    alone);
+	snprintf(question->text, sizeof(question->text),
+	    _("%s has been off since before %s? Type the name of the node:"),
+	    node, alone);
 	question->word = node;
 	question->keeps_facts = true;
 	summary_add(summary, "Action", "this node continues without %s", node);
@@ -326,7 +325,7 @@ quorum_confirm(const struct arguments *arguments)
 		.lock = LOCK_EMERGENCY,
 		.goes_on = true,
 		.advice =
-		    "the confirmation may be in effect: see gaussha status",
+		    N_("the confirmation may be in effect: see gaussha status"),
 		.poll_ms = PAUSE_MS,
 		.observe = observe_confirmation,
 		.decide = decide_confirmation,
@@ -415,7 +414,7 @@ wait_until_retired(struct why *why)
 {
 	return !proc_daemon_runs("corosync", NULL) ||
 	       !proc_daemon_runs(SERVICE, PRIVILEGE_USER) ||
-	       driver_await("waiting for Corosync to drop the quorum device",
+	       driver_await(_("waiting for Corosync to drop the quorum device"),
 		   look_for_device, NULL, why) ||
 	       why_fail(why, "corosync still has the quorum device after %d s",
 		   RETIRE_MS / 1000);
@@ -542,8 +541,9 @@ decide_device_act(
 	(void)why;
 	return (struct driver_step){ .verdict = DRIVER_ACT,
 		.action = attempt->nacts,
-		.unfinished =
-		    attempt->nacts > 0 ? "corosync.conf is changed, but" : NULL,
+		.unfinished = attempt->nacts > 0
+				  ? _("corosync.conf is changed, but")
+				  : NULL,
 		.keeps_facts = true,
 		.is_last = change->acts[attempt->nacts + 1] == NULL };
 }
@@ -558,7 +558,7 @@ run_device_act(void *context, const struct driver_step *step, struct why *why)
 
 static const struct driver_command device_command = { .name = "quorum",
 	.lock = LOCK_NODE,
-	.advice = "corosync.conf may have changed; " INTERRUPT_REPEAT,
+	.advice = N_("corosync.conf may have changed; " INTERRUPT_REPEAT),
 	.observe = edit_text,
 	.decide = decide_device_act,
 	.act = run_device_act };
@@ -584,7 +584,7 @@ enable_device(const struct arguments *arguments)
 	if (change.withdraws)
 		language_line(stdout,
 		    "The declaration of a single gateway has ended, so writes wait if the standby of a pair is lost. To declare it again, after the other nodes: gaussha quorum declare single");
-	phrase_set(typed, sizeof(typed), "enable --gateway \"%s\"%s%s",
+	snprintf(typed, sizeof(typed), "enable --gateway \"%s\"%s%s",
 	    arguments->gateway, arguments->relay[0] != '\0' ? " --relay " : "",
 	    arguments->relay);
 	print_next_steps(typed);
@@ -657,9 +657,9 @@ print_device_status(const struct arguments *arguments)
 	}
 	language_print(stdout, "The gateway %s is the quorum device; %s\n",
 	    address,
-	    proc_daemon_runs(SERVICE, PRIVILEGE_USER) ? SERVICE " runs."
-						      : SERVICE
-		" does not run.");
+	    proc_daemon_runs(SERVICE, PRIVILEGE_USER)
+		? _(SERVICE " runs.")
+		: _(SERVICE " does not run."));
 	if (!proc_daemon_runs("corosync", NULL)) {
 		language_print(stdout, "Corosync does not run.\n");
 		return 1;
@@ -679,7 +679,7 @@ usage_error(const char *format, ...)
 	va_list args;
 
 	va_start(args, format);
-	phrase_vset(why.text, sizeof(why.text), format, args);
+	vsnprintf(why.text, sizeof(why.text), _(format), args);
 	va_end(args);
 	(void)output_failure(&why);
 	return STATUS_USAGE;
@@ -691,7 +691,7 @@ declare_gateway(const struct arguments *arguments)
 	bool is_single = strcmp(arguments->second, "single") == 0;
 
 	if (!is_single && strcmp(arguments->second, "none") != 0)
-		return usage_error("quorum declare needs single or none");
+		return usage_error(_("quorum declare needs single or none"));
 	return command_declare(arguments, is_single);
 }
 
@@ -733,18 +733,18 @@ run_verb(const struct quorum_verb *verb, const struct arguments *arguments)
 	uint64_t options = given_options(arguments);
 
 	if (arguments->second[0] != '\0' && verb->run != declare_gateway)
-		return usage_error("unexpected argument of %s: \"%s\"",
+		return usage_error(_("unexpected argument of %s: \"%s\""),
 		    "quorum", arguments->second);
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++) {
 		const struct option_text *text =
 		    arguments_option_text((enum option)i);
 
 		if ((options & ~verb->accepts & ACCEPTS(i)) != 0)
-			return usage_error("quorum %s has no option %s",
+			return usage_error(_("quorum %s has no option %s"),
 			    verb->name, text->name);
 		if ((verb->needs & ~options & ACCEPTS(i)) != 0)
-			return usage_error("quorum %s needs %s %s", verb->name,
-			    text->name, text->value);
+			return usage_error(_("quorum %s needs %s %s"),
+			    verb->name, text->name, text->value);
 	}
 	return verb->run(arguments);
 }
@@ -756,5 +756,5 @@ command_quorum(const struct arguments *arguments)
 		if (strcmp(arguments->operand, verbs[i].name) == 0)
 			return run_verb(&verbs[i], arguments);
 	return usage_error(
-	    "quorum needs enable, disable, status, confirm or declare");
+	    _("quorum needs enable, disable, status, confirm or declare"));
 }

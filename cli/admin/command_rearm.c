@@ -27,7 +27,7 @@ command_rearm(const struct arguments *arguments)
 	bool ok;
 
 	if (driver_only_describes(
-		arguments, "This would allow the next failover."))
+		arguments, _("This would allow the next failover.")))
 		return 0;
 	if (!selection_open(arguments->operand, &selection, &why))
 		return output_failure(&why);

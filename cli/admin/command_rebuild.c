@@ -80,7 +80,7 @@ command_rebuild(const struct arguments *arguments)
 	struct why why;
 
 	if (driver_only_describes(arguments,
-		"This would replace the data of that node with a new copy."))
+		_("This would replace the data of that node with a new copy.")))
 		return 0;
 	interrupt_advise(
 	    "a rebuild that has begun continues: gaussha status shows its progress");

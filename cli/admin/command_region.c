@@ -23,7 +23,6 @@
 #include "cli/terminal/progress.h"
 #include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
-#include "lib/phrase.h"
 #include "lib/run.h"
 #include "ocf/pacemaker.h"
 #include "protocol/keeper_calls.h"
@@ -84,7 +83,7 @@ await_steps(const struct region_job *job, step_finder *find,
 {
 	const struct status_database *database = job->selection.database;
 	struct driver_step step = { .verdict = DRIVER_WAIT,
-		.advice = CONTINUES,
+		.advice = _(CONTINUES),
 		.is_printed = job->has_status };
 
 	if (job->has_status)
@@ -119,8 +118,8 @@ find_switch_step(const struct status_database *database,
 	if (region->leaving) {
 		why_set(why, "%s",
 		    status_lookup_primary(database) != NULL
-			? "the other region prepares, then the primary is demoted"
-			: "waiting until the other region has all commits");
+			? _("the other region prepares, then the primary is demoted")
+			: _("waiting until the other region has all commits"));
 		return STEP_WAITS;
 	}
 	if (region->leads) {
@@ -314,8 +313,8 @@ ask_for_name(
     struct driver_question *question, const char *text, const char *name)
 {
 	(void)fflush(stdout);
-	phrase_set(question->text, sizeof(question->text),
-	    "%s Type its name, %s:", text, name);
+	snprintf(question->text, sizeof(question->text),
+	    _("%s Type its name, %s:"), text, name);
 	question->word = name;
 	question->keeps_facts = true;
 }
@@ -435,7 +434,7 @@ time_before(time_t now, int64_t ms, char text[TIME_MAX])
 
 	if (localtime_r(&then, &parts) == NULL ||
 	    strftime(text, TIME_MAX, "%F %T %Z", &parts) == 0)
-		return "an unknown time";
+		return _("an unknown time");
 	return text;
 }
 
@@ -488,7 +487,7 @@ describe_takeover(void *context, const struct driver_attempt *attempt,
 	summary_add(summary, "Undo",
 	    "gaussha region follow in %s, then gaussha region switch here",
 	    other);
-	ask_for_name(question, "Is the other region lost?", other);
+	ask_for_name(question, _("Is the other region lost?"), other);
 	return true;
 }
 
@@ -545,7 +544,7 @@ describe_follow(void *context, const struct driver_attempt *attempt,
 	    "is replaced; rows that only %s has stay in a kept copy", name);
 	summary_add(
 	    summary, "Undo", "none; gaussha copy open reads a kept copy");
-	ask_for_name(question, "Replace the data of this region?", name);
+	ask_for_name(question, _("Replace the data of this region?"), name);
 	return true;
 }
 
@@ -631,14 +630,14 @@ print_copies(const struct region_job *job, bool is_done)
 /* The subcommands of gaussha region. Each name has the form "region VERB". */
 static const struct driver_command verbs[] = {
 	{ .name = "region follow",
-	    .advice = CONTINUES,
+	    .advice = N_(CONTINUES),
 	    .poll_ms = POLL_MS,
 	    .observe = observe_follow,
 	    .decide = decide_follow,
 	    .describe = describe_follow,
 	    .act = act_to_follow },
 	{ .name = "region switch",
-	    .advice = CONTINUES,
+	    .advice = N_(CONTINUES),
 	    .poll_ms = POLL_MS,
 	    .observe = observe_switch,
 	    .decide = decide_switch,
@@ -646,7 +645,7 @@ static const struct driver_command verbs[] = {
 	    .act = request_switch },
 	{ .name = "region takeover",
 	    .lock = LOCK_EMERGENCY,
-	    .advice = CONTINUES,
+	    .advice = N_(CONTINUES),
 	    .poll_ms = POLL_MS,
 	    .observe = observe_takeover,
 	    .decide = decide_takeover,

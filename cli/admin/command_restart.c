@@ -269,15 +269,15 @@ restart_plan_describe(const struct restart_plan *plan, struct why *ret_why)
 	for (unsigned i = 0; i < nstandbys; i++)
 		TEXT_APPEND(text, "%s%s",
 		    i == 0               ? ""
-		    : i + 1 == nstandbys ? " and "
+		    : i + 1 == nstandbys ? _(" and ")
 					 : ", ",
 		    plan->servers[i].node);
 	if (nstandbys > 0)
 		why_set(ret_why, "%.300s %s%s%.64s%s", text,
-		    nstandbys == 1 ? "will be restarted"
-				   : "will be restarted, one by one",
-		    primary[0] == '\0' ? "" : ", then ", primary,
-		    primary[0] == '\0' ? "" : ", by a switchover");
+		    nstandbys == 1 ? _("will be restarted")
+				   : _("will be restarted, one by one"),
+		    primary[0] == '\0' ? "" : _(", then "), primary,
+		    primary[0] == '\0' ? "" : _(", by a switchover"));
 	else
 		why_set(
 		    ret_why, "%s will be restarted by a switchover", primary);
@@ -584,7 +584,7 @@ restart_primary(struct restart *restart, const char *node, struct why *why)
 	const struct selection *selection = &restart->selection;
 	struct task_progress progress;
 
-	(void)driver_await("waiting until a standby is ready to take over",
+	(void)driver_await(_("waiting until a standby is ready to take over"),
 	    find_successor, restart, why);
 	if (selection->database == NULL)
 		return false;
@@ -611,8 +611,8 @@ act(void *state, const struct driver_step *step, struct why *why)
 
 const struct driver_command restart_driver = {
 	.name = "restart",
-	.advice =
-	    "a restart or switchover that has begun continues; to restart the other nodes, type the same command again",
+	.advice = N_(
+	    "a restart or switchover that has begun continues; to restart the other nodes, type the same command again"),
 	.poll_ms = POLL_MS,
 	.observe = observe,
 	.decide = decide_restart_step,

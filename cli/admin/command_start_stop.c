@@ -16,6 +16,7 @@
 #include "cli/tool.h"
 #include "lib/run.h"
 #include "lib/text.h"
+#include "lib/translate.h"
 
 static struct driver_step
 step_of(enum driver_verdict verdict)
@@ -202,8 +203,8 @@ drive(const struct arguments *arguments, bool stops)
 	const struct driver_command command = {
 		.name = stops ? "stop" : "start",
 		.needs_root =
-		    "this changes Pacemaker's configuration: run it as root",
-		.advice = "Pacemaker continues: see gaussha status",
+		    _("this changes Pacemaker's configuration: run it as root"),
+		.advice = _("Pacemaker continues: see gaussha status"),
 		.goes_on = true,
 		.observe = observe,
 		.decide = decide,

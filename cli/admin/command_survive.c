@@ -27,7 +27,6 @@
 #include "cpg/corosync_conf.h"
 #include "gauss/files/small_file.h"
 #include "gauss/lsn.h"
-#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
@@ -98,7 +97,7 @@ format_names(
 		n += (size_t)snprintf(ret_names->text + n, WHY_MAX - n, "%s%s",
 		    plan->nodes[i].name,
 		    left > 1    ? ", "
-		    : left == 1 ? " and "
+		    : left == 1 ? _(" and ")
 				: "");
 	}
 }
@@ -368,8 +367,8 @@ print_plan(const struct survive_plan *plan, const struct selection *selection,
 	language_line(stdout,
 	    "A lost node that comes back stays out of the cluster until you add it again.");
 	(void)fflush(stdout);
-	phrase_set(question->text, sizeof(question->text),
-	    "Are these nodes off permanently: %.400s? Type yes:",
+	snprintf(question->text, sizeof(question->text),
+	    _("Are these nodes off permanently: %.400s? Type yes:"),
 	    plan->lost.text);
 	summary_add(
 	    summary, "Action", "remove %s from the cluster", plan->lost.text);
@@ -378,8 +377,8 @@ print_plan(const struct survive_plan *plan, const struct selection *selection,
 	summary_add(summary, "Clients",
 	    "may reach two primaries if a removed node still runs");
 	summary_add(summary, "Data", "%s",
-	    may_lose ? "acknowledged commits may be lost"
-		     : "no acknowledged commit should be lost");
+	    may_lose ? _("acknowledged commits may be lost")
+		     : _("no acknowledged commit should be lost"));
 	summary_add(
 	    summary, "Undo", "none; a node that returns must be added again");
 }
@@ -681,10 +680,10 @@ act(void *context, const struct driver_step *step, struct why *why)
 }
 
 static const struct driver_command survive = { .name = "survive",
-	.needs_root = "survive changes the cluster: run it as root",
+	.needs_root = N_("survive changes the cluster: run it as root"),
 	.lock = LOCK_EMERGENCY,
-	.advice = "the completed steps remain in effect; " UNFINISHED,
-	.unfinished = UNFINISHED,
+	.advice = N_("the completed steps remain in effect; " UNFINISHED),
+	.unfinished = N_(UNFINISHED),
 	.poll_ms = POLL_MS,
 	.observe = observe,
 	.decide = decide,

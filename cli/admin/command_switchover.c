@@ -19,7 +19,6 @@
 #include "cli/subcommand.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
-#include "lib/phrase.h"
 #include "lib/why.h"
 #include "protocol/keeper_calls.h"
 
@@ -239,19 +238,19 @@ dry_run(const struct selection *selection, const char *to, struct why *why)
 	if (next == NULL || !unlogged_tables_check(selection->name,
 				primary->name, true, &has_rows, why))
 		return false;
-	phrase_set(line, sizeof(line),
-	    "%s would take over from %s, and %s would be lost", next->name,
-	    primary->name, has_rows ? "nothing else" : "nothing");
+	snprintf(line, sizeof(line),
+	    _("%s would take over from %s, and %s would be lost"), next->name,
+	    primary->name, has_rows ? _("nothing else") : _("nothing"));
 	output_line(stdout, line);
 	remedies = differences_find(&selection->status, selection->database);
 	differences = next->unlike_primary;
 	if (differences[0] == '\0' && differences_concern(next->name))
-		differences = "other settings";
+		differences = _("other settings");
 	if (differences[0] == '\0')
-		phrase_set(line, sizeof(line), "%s does not differ from %s",
+		snprintf(line, sizeof(line), _("%s does not differ from %s"),
 		    next->name, primary->name);
 	else
-		phrase_set(line, sizeof(line), "%s differs from %s: %s",
+		snprintf(line, sizeof(line), _("%s differs from %s: %s"),
 		    next->name, primary->name, differences);
 	output_line(stdout, line);
 	fputs(remedies, stdout);
@@ -346,7 +345,7 @@ act(void *context, const struct driver_step *step, struct why *why)
 }
 
 static const struct driver_command command = { .name = "switchover",
-	.advice = PRIMARY_MOVE_CONTINUES,
+	.advice = N_(PRIMARY_MOVE_CONTINUES),
 	.goes_on = true,
 	.observe = observe,
 	.describe = describe,

@@ -368,9 +368,9 @@ act(void *context, const struct driver_step *step, struct why *why)
 }
 
 static const struct driver_command tolerate = { .name = "tolerate",
-	.needs_root = "this command changes all nodes: run it as root",
-	.examining = "examining the nodes",
-	.unfinished = INTERRUPT_RESUME,
+	.needs_root = N_("this command changes all nodes: run it as root"),
+	.examining = N_("examining the nodes"),
+	.unfinished = N_(INTERRUPT_RESUME),
 	.observe = observe,
 	.decide = decide,
 	.describe = describe,

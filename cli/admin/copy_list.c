@@ -166,7 +166,7 @@ print_copy(const char *node, int width, const struct listed_copy *copy)
 		snprintf(
 		    size, sizeof(size), "%" PRId64 " MB", copy->kb / 1024 + 1);
 	output_line_format(stdout, "%-*s  %7s  %-15s  %-7s  %s", width, node,
-	    size, copy->is_unpacked ? "unpacked backup" : "former data",
+	    size, copy->is_unpacked ? _("unpacked backup") : _("former data"),
 	    copy->has_server ? "running" : "stopped", copy->path);
 }
 
@@ -214,7 +214,7 @@ copy_list_print(struct why *why)
 	unsigned n = 1, nsilent = 0;
 
 	if (!driver_require_root(
-		"copy list asks all nodes: run it as root", why))
+		_("copy list asks all nodes: run it as root"), why))
 		return false;
 	(void)settings_read(&corosync);
 	remote_list(&corosync, &nodes);

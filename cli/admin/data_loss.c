@@ -55,16 +55,16 @@ why_unavailable(
 	    status_lookup_node_by_id(database, member->id);
 
 	if (node == NULL)
-		return "never heard";
+		return _("never heard");
 	if (!status_lookup_is_online(node))
 		return status_lookup_presence(node);
 
 	if (!node->running)
-		return "its database is not running";
+		return _("its database is not running");
 	if (strcmp(node->data, member->data) != 0)
-		return "its data was replaced";
+		return _("its data was replaced");
 	if (node->building)
-		return "being rebuilt";
+		return _("being rebuilt");
 	return NULL;
 }
 
@@ -167,7 +167,7 @@ data_loss_owners(const struct status_database *database, struct why *ret_names)
 			continue;
 		last = owner->id;
 		if (ret_names->text[0] != '\0')
-			TEXT_APPEND(ret_names->text, "%s", " and ");
+			TEXT_APPEND(ret_names->text, "%s", _(" and "));
 		TEXT_APPEND(ret_names->text, "%s",
 		    status_lookup_member_name(owner, buf));
 	}

@@ -143,14 +143,14 @@ describe_step(const struct task_progress *progress, struct why *why)
 		break;
 	case TASK_BEGUN:
 		why_set(why, "%s is being %s", node,
-		    progress->is_rebuild ? "rebuilt" : "restarted");
+		    progress->is_rebuild ? _("rebuilt") : _("restarted"));
 		break;
 	case TASK_BACK:
 		why_set(why, "%s streams from the primary again", node);
 		break;
 	case TASK_DONE:
 		why_set(why, "%s is %s", node,
-		    progress->is_rebuild ? "rebuilt" : "restarted");
+		    progress->is_rebuild ? _("rebuilt") : _("restarted"));
 		break;
 	}
 }

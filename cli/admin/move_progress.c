@@ -164,7 +164,7 @@ describe_step(const struct move_progress *move, const char *name, int64_t term,
 		break;
 	case MOVE_FAILED:
 		why_set(why, "%s is the primary%s, by term %" PRId64, name,
-		    strcmp(name, move->from) == 0 ? " again" : " instead",
+		    strcmp(name, move->from) == 0 ? _(" again") : _(" instead"),
 		    term);
 		break;
 	}

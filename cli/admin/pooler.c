@@ -591,7 +591,7 @@ pooler_pause(
 	for (unsigned i = 0; i < order->npoolers; i++)
 		TEXT_COPY(order->poolers[i], arguments->poolers[i]);
 	ok = join_pause(&own_pause, why) && start_guards(order, why);
-	interrupt_note("the nodes resume the pooler by themselves");
+	interrupt_note(_("the nodes resume the pooler by themselves"));
 	progress_begin("waiting for the pooler's transactions to end");
 	ok = ok && pause_all(&own_pause, consoles,
 		       arguments->wait_s > 0 ? arguments->wait_s : WAIT_S, why);

@@ -141,8 +141,8 @@ serve_search(const void *arguments, struct json *data, struct why *why)
 	if (!search_server(request->database, &search, why))
 		search.failure = *why;
 	if (search.ntables > NAMED_MAX)
-		(void)TEXT_APPEND(
-		    search.names, " and %u more", search.ntables - NAMED_MAX);
+		(void)TEXT_APPEND(search.names, _(" and %u more"),
+		    search.ntables - NAMED_MAX);
 	json_text(data, "tables", search.names);
 	*why = search.failure;
 	return why->text[0] == '\0';

@@ -12,6 +12,7 @@
 #include "lib/account.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
+#include "lib/translate.h"
 
 static bool
 trusts_a_node(const struct check_database *database)
@@ -113,7 +114,7 @@ check_replication_clients(const struct examined_database *at)
 		    findings_raise(at->findings, FINDING_THREAD_POOL_RISK,
 			at->of->name, THREAD_POOL_RISK),
 		    at->database->owner, at->of->datadir, "set", THREAD_POOL_ON,
-		    "on every node, then gaussha restart");
+		    _("on every node, then gaussha restart"));
 }
 
 static void

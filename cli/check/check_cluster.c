@@ -174,8 +174,8 @@ decide_leftover_describe(
 	bool has_end = leftover->end[0] != '\0';
 
 	why_set(ret_why, "a move or a ban has left %s, %s%s%s%s", leftover->id,
-	    has_node ? "about node " : "with its own rule", leftover->node,
-	    has_end ? ", until " : "", leftover->end);
+	    has_node ? _("about node ") : _("with its own rule"),
+	    leftover->node, has_end ? _(", until ") : "", leftover->end);
 }
 
 static const char subject[] = "pacemaker";
@@ -248,7 +248,7 @@ check_leftovers(const struct cib *cib, struct findings *findings)
 		    findings_raise(findings, FINDING_LEFTOVER_CONSTRAINT,
 			leftover->what, "%.300s: it affects every failover%s",
 			left.text,
-			leftover->end[0] == '\0' ? "" : " until then"),
+			leftover->end[0] == '\0' ? "" : _(" until then")),
 		    "pcs resource clear %s", leftover->what);
 	}
 }
@@ -416,7 +416,7 @@ decide_check_cluster(const struct check_facts *facts, struct findings *findings)
 		    "%s",
 		    facts->corosync.is_known
 			? "pcs cluster start"
-			: "it starts when this server joins a cluster");
+			: _("it starts when this server joins a cluster"));
 		return;
 	}
 	if (cib->is_too_large)

@@ -430,11 +430,11 @@ check_expected_votes(
 	findings_set_remedy(
 	    findings_raise(findings, FINDING_EXPECTED_VOTES, subject,
 		"expected_votes is %ld, and the nodes%s have %ld votes: %s",
-		expected, device > 0 ? " and the quorum device" : "",
+		expected, device > 0 ? _(" and the quorum device") : "",
 		(long)corosync->nnodes + device,
 		device > 0 && expected - device < 2
-		    ? "corosync will not start again with it"
-		    : "less than a majority could be quorate"),
+		    ? _("corosync will not start again with it")
+		    : _("less than a majority could be quorate")),
 	    "in /etc/corosync/corosync.conf, quorum: remove expected_votes; then pcs cluster sync && pcs cluster reload corosync");
 }
 
@@ -628,10 +628,10 @@ check_device_votes(const struct check_facts *facts, struct findings *findings)
 	    corosync->device_votes == 1 ? FINDING_DEVICE_SURPLUS_VOTE
 					: FINDING_DEVICE_VOTES,
 	    subject, "the quorum device has %s of votes for %u nodes%s",
-	    corosync->device_votes < 0 ? "no number" : "a wrong number",
+	    corosync->device_votes < 0 ? _("no number") : _("a wrong number"),
 	    corosync->nnodes,
 	    corosync->device_votes < 0
-		? ": with the default, one node of four would be quorate"
+		? _(": with the default, one node of four would be quorate")
 		: "");
 	suggest_enable(corosync, finding);
 	if (corosync->device_votes ==

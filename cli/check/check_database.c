@@ -24,7 +24,6 @@
 #include "gauss/settings/setting_table_observe.h"
 #include "gauss/upgrade.h"
 #include "lib/account.h"
-#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
@@ -325,8 +324,9 @@ report_harmful(
 	    harmful->grade == HARM_RISK ? FINDING_SETTING_RISKY
 					: FINDING_SETTING_HARMFUL,
 	    at->of->name, "%s%s",
-	    harmful->grade == HARM_FATAL ? "this node would not start again: "
-					 : "",
+	    harmful->grade == HARM_FATAL
+		? _("this node would not start again: ")
+		: "",
 	    harmful->what.text);
 	char setting[128];
 
@@ -336,7 +336,7 @@ report_harmful(
 	    setting, sizeof(setting), "%s=%s", harmful->name, harmful->safe);
 	findings_set_guc_remedy(finding, at->database->owner, at->of->datadir,
 	    harmful->needs_restart ? "set" : "reload", setting,
-	    harmful->needs_restart ? "on every node; then gaussha restart"
+	    harmful->needs_restart ? _("on every node; then gaussha restart")
 				   : "");
 }
 
@@ -502,7 +502,7 @@ check_crash_report(const struct examined_database *at)
 			"enable_ffic_log is %s: uce_detection does not see that a memory error ended the database",
 			at->database->enable_ffic_log),
 		    at->database->owner, at->of->datadir, "set",
-		    "enable_ffic_log=on", "from the next start on");
+		    "enable_ffic_log=on", _("from the next start on"));
 }
 
 static void
@@ -579,8 +579,8 @@ suggest_rule(const struct examined_database *at, struct finding *finding,
 		"-h", rule, NULL };
 
 	if (peer->obstacle != 0) {
-		phrase_set(rule, sizeof(rule),
-		    "moved line %u of pg_hba.conf below the rules for the nodes",
+		snprintf(rule, sizeof(rule),
+		    _("moved line %u of pg_hba.conf below the rules for the nodes"),
 		    peer->obstacle);
 		suggest_edit(at, finding, rule);
 		return;
@@ -632,7 +632,7 @@ check_peers(const struct examined_database *at)
 			"pg_hba.conf does not let %s in from %s%s: the keepers cannot compare the databases, and no node can be rebuilt",
 			at->database->owner, peer->host,
 			i == at->database->npeers
-			    ? " (this node itself; the others may copy this file in a rebuild)"
+			    ? _(" (this node itself; the others may copy this file in a rebuild)")
 			    : ""),
 		    peer);
 	}
@@ -674,7 +674,7 @@ check_strangers(const struct examined_database *at)
 		    stranger->line, stranger->from, database->owner);
 
 		suggest_edit(at, finding,
-		    "deleted the line, or limited it to the nodes");
+		    _("deleted the line, or limited it to the nodes"));
 		if (is_peer(database, stranger))
 			decide_check_corosync_prefer_node(at->facts, finding);
 	}

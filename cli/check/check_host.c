@@ -23,6 +23,7 @@
 #include "lib/privilege.h"
 #include "lib/run.h"
 #include "lib/text.h"
+#include "lib/translate.h"
 #include "ocf/pacemaker.h"
 
 static const char *const queries[UNITS_COUNT][4] = {
@@ -506,8 +507,8 @@ check_clock(const struct check_host *host, struct findings *findings)
 	if (host->clock_is_synchronised != KNOWN_NO)
 		return;
 	if (host->runs_chrony)
-		remedy =
-		    "chronyc sources   # chrony.conf must name a time server that this host reaches";
+		remedy = _(
+		    "chronyc sources   # chrony.conf must name a time server that this host reaches");
 	else if (host->is_debian)
 		remedy = "apt install chrony";
 	findings_set_remedy(
@@ -587,7 +588,7 @@ decide_check_boot(const struct check_facts *facts, struct findings *findings)
 			"host",
 			"this node does not start %s at boot: it stays out of the cluster after a fencing or a power cut",
 			enabled[UNIT_COROSYNC] == KNOWN_NO
-			    ? "corosync and pacemaker"
+			    ? _("corosync and pacemaker")
 			    : "pacemaker"),
 		    "pcs cluster enable   # unless you start the cluster by hand on purpose");
 	else if (lacks_device(facts))

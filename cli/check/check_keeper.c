@@ -13,6 +13,7 @@
 #include "cli/items.h"
 #include "gauss/defect.h"
 #include "lib/text.h"
+#include "lib/translate.h"
 
 #define STANDBY_MS 5000 /* timeout of the query for nodes in standby mode */
 #define NAMES_MAX  1024
@@ -41,8 +42,8 @@ list_nodes_of(const struct check_keeper *keeper,
 			why_set(ret_list, "%s%s%s", ret_list->text,
 			    is_first ? "" : ", ", name);
 		else if (is_first)
-			why_set(
-			    ret_list, "%s%s%s", database->name, " on ", name);
+			why_set(ret_list, "%s%s%s", database->name, _(" on "),
+			    name);
 		else
 			why_set(ret_list, "%s, %s on %s", ret_list->text,
 			    database->name, name);
@@ -465,8 +466,9 @@ check_releases(const struct check_facts *facts, struct findings *findings)
 	    findings_raise(findings, FINDING_MIXED_RELEASES, "keeper",
 		"an upgrade to %s is in progress: new parameters and commands work only where it is installed; an earlier release is on %s",
 		newest, behind.text),
-	    facts->host.is_debian ? "apt install ./gaussha_%s*.deb   # on %s"
-				  : "dnf upgrade ./gaussha-%s-*.rpm   # on %s",
+	    facts->host.is_debian
+		? _("apt install ./gaussha_%s*.deb   # on %s")
+		: _("dnf upgrade ./gaussha-%s-*.rpm   # on %s"),
 	    newest, behind.text);
 }
 
@@ -606,7 +608,7 @@ check_filter(const struct cib *cib, const char *database,
 	    "local_access=%s has no full effect on %s, whose other users may log in as the database's superuser: %s",
 	    wanted, node->name,
 	    problem[0] != '\0' ? problem
-			       : "the keeper has not set the rules yet");
+			       : _("the keeper has not set the rules yet"));
 	if (!has_rules)
 		findings_set_remedy(finding,
 		    "on %s: nft list tables; ss -ltnp   # is nftables there? who listens at the port? without rules the database does not start again",

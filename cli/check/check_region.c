@@ -11,6 +11,7 @@
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/replconninfo.h"
 #include "lib/text.h"
+#include "lib/translate.h"
 #include "lib/worker.h"
 
 #define ANSWER_MS 2000
@@ -300,8 +301,8 @@ check_copied(const struct examined_link *at, enum check_region_setting setting)
 			region->other.hosts[i], region->other.name),
 		    at->owner, at->datadir, "set",
 		    "sync_config_strategy=none_node",
-		    EVERYWHERE
-		    ", then gaussha restart; restore any overwritten value");
+		    _(EVERYWHERE
+			", then gaussha restart; restore any overwritten value"));
 		return;
 	}
 }

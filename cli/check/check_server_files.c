@@ -172,7 +172,7 @@ decide_unix_socket(const char *subject, const char *owner, const char *datadir,
 
 	findings_set_guc_remedy(finding, owner, datadir, "set",
 	    "unix_socket_permissions=0700",
-	    "on every node; from the next start on");
+	    _("on every node; from the next start on"));
 	return finding;
 }
 
@@ -184,7 +184,7 @@ check_defect(const struct defect *defect, const char *database,
 
 	if (defect->kind == DEFECT_NONE)
 		return;
-	decide_defect_why(defect, "this node", &why);
+	decide_defect_why(defect, _("this node"), &why);
 	findings_set_remedy(
 	    findings_raise(findings, FINDING_DEFECT, database, "%s", why.text),
 	    "%s", decide_defect_remedy(defect->kind));
@@ -224,5 +224,5 @@ decide_check_server_files(const struct check_server_files *files,
 		    findings_raise(findings, FINDING_LOG_UNLIMITED, database,
 			"logging_collector is off: the server's log is a single file that grows without limit"),
 		    owner, datadir, "set", "logging_collector=on",
-		    "from the next start on");
+		    _("from the next start on"));
 }

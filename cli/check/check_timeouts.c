@@ -350,7 +350,8 @@ find_short_timer(const struct check_facts *facts, unsigned tolerance_s,
 		why_set(ret_timer, "the quorum device's timeout");
 	else if (timeout != NULL)
 		why_set(ret_timer, "%s%s of %s",
-		    timeout->kind <= TIMEOUT_PROMOTION ? "the timeout of " : "",
+		    timeout->kind <= TIMEOUT_PROMOTION ? _("the timeout of ")
+						       : "",
 		    timeout->name, timeout->resource);
 	else
 		return false;

@@ -10,6 +10,7 @@
 #include "gauss/programs/owner_process.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/shell_words.h"
+#include "lib/translate.h"
 #include "protocol/storage_claim.h"
 
 #define ARCHIVE_MS   5000
@@ -138,7 +139,7 @@ suggest_setting(const struct check_facts *facts, unsigned i,
 {
 	findings_set_guc_remedy(finding, facts->databases[i].owner,
 	    facts->cluster.cib.databases[i].datadir, "reload", setting,
-	    "on every node");
+	    _("on every node"));
 }
 
 static long

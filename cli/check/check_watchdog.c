@@ -12,6 +12,7 @@
 #include "cli/tool.h"
 #include "fencing/watchdog_survey.h"
 #include "lib/run.h"
+#include "lib/translate.h"
 
 /*
  * Returns modprobe's output, or NULL if it fails. None of the options that this
@@ -221,13 +222,16 @@ choose_remedy(const struct host_watchdog *host)
 	const struct watchdog_traits *softdog = find_softdog(&host->survey);
 
 	if (host->loads_disarmed)
-		return "modprobe -r softdog; modprobe softdog   # after removing soft_noboot and soft_reboot_cmd from /etc/modprobe.d, or from the kernel's command line, which needs a reboot";
+		return _(
+		    "modprobe -r softdog; modprobe softdog   # after removing soft_noboot and soft_reboot_cmd from /etc/modprobe.d, or from the kernel's command line, which needs a reboot");
 	if (host->knows_modules && !host->can_load)
-		return "modprobe softdog   # after installing the kernel's package with this module, or removing a line \"install softdog\" from /etc/modprobe.d";
+		return _(
+		    "modprobe softdog   # after installing the kernel's package with this module, or removing a line \"install softdog\" from /etc/modprobe.d");
 	if (softdog != NULL && softdog->is_disarmed)
 		return "modprobe -r softdog && modprobe softdog";
 	if (softdog != NULL && softdog->holder[0] != '\0')
-		return "gaussha check   # after turning off the other program's watchdog (sbd, RuntimeWatchdogSec of systemd, watchdog_device of corosync), or adding a second device";
+		return _(
+		    "gaussha check   # after turning off the other program's watchdog (sbd, RuntimeWatchdogSec of systemd, watchdog_device of corosync), or adding a second device");
 	return "modprobe softdog";
 }
 
@@ -243,8 +247,8 @@ foresee_boot(
 		why_set(&verdict->after_boot,
 		    "after the next boot there will be no watchdog, because %s",
 		    host->can_load
-			? "softdog will be loaded with soft_noboot or soft_reboot_cmd"
-			: "modprobe does not load softdog");
+			? _("softdog will be loaded with soft_noboot or soft_reboot_cmd")
+			: _("modprobe does not load softdog"));
 	else if (strcmp(verdict->device.identity, WATCHDOG_IPMI) == 0 &&
 		 !host->lists_ipmi) {
 		why_set(&verdict->after_boot,
@@ -302,7 +306,7 @@ check_soft(const struct cib_database *of, struct findings *findings)
 	    of->name,
 	    "lease=soft: nothing stops a primary whose keeper hangs. Until its node is fenced,%s clients may read old data from it",
 	    of->may_stand_alone
-		? " it may acknowledge commits alone (sync_least=0), and"
+		? _(" it may acknowledge commits alone (sync_least=0), and")
 		: "");
 
 	findings_set_remedy(finding,

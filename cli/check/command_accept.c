@@ -75,7 +75,7 @@ act(void *state, const struct driver_step *step, struct why *why)
 	if (localtime_r(&now, &parts) != NULL)
 		(void)strftime(day, sizeof(day), "%F", &parts);
 	inquiry_describe_caller("accept", caller, sizeof(caller));
-	snprintf(origin, sizeof(origin), "%s, %s", day, caller);
+	snprintf(origin, sizeof(origin), _("%s, %s"), day, caller);
 	return acceptances_store(arguments->operands[step->target],
 	    arguments->undo ? NULL : origin, why);
 }
@@ -86,7 +86,8 @@ act(void *state, const struct driver_step *step, struct why *why)
  */
 static const struct driver_command command = {
 	.name = "accept",
-	.needs_root = "accept uses Pacemaker's configuration: run it as root",
+	.needs_root =
+	    N_("accept uses Pacemaker's configuration: run it as root"),
 	.lock = LOCK_NOTHING,
 	.observe = observe,
 	.decide = decide_accept,

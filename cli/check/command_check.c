@@ -66,7 +66,7 @@ start_other_nodes(const struct check_corosync *corosync, bool is_local,
 			continue;
 		}
 		progress_begin("waiting for the keeper of %s", node->name);
-		if (language_is_chinese(stdout))
+		if (language_is_chinese())
 			remote_send(node, &check_command, NULL);
 		else
 			remote_start(node, REMOTE_COMMAND_CHECK, "");
@@ -193,7 +193,7 @@ command_check(const struct arguments *arguments)
 	struct why why;
 
 	if (!driver_require_root(
-		"check reads the database's files and queries the keeper: run it as root",
+		_("check reads the database's files and queries the keeper: run it as root"),
 		&why))
 		return output_failure(&why);
 	display.out = stdout;

@@ -8,7 +8,7 @@
 #include "cli/check/findings.h"
 #include "cli/terminal/output.h"
 #include "lib/own_files.h"
-#include "lib/phrase.h"
+#include "lib/translate.h"
 
 #define NEARLY_FULL_PERCENT 95
 
@@ -102,7 +102,7 @@ disks_print(FILE *out)
 	findings.n = 0;
 	disks_check(&findings);
 	for (unsigned i = 0; i < findings.n; i++) {
-		phrase_set(line, sizeof(line), "%s. Run %s",
+		snprintf(line, sizeof(line), _("%s. Run %s"),
 		    findings.list[i].what.text, findings.list[i].remedy);
 		output_line(out, line);
 	}

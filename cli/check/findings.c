@@ -10,7 +10,6 @@
 #include "cli/terminal/finding_pages.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
-#include "lib/phrase.h"
 #include "lib/shell_words.h"
 
 void
@@ -42,16 +41,14 @@ print_finding(
 	enum color color = has_color ? colors[finding->severity] : COLOR_NONE;
 	const char *severity = findings_severity(finding->severity);
 	const struct finding_row *substitute = finding_pages_substitute(
-	    finding->id, finding->node, finding->what.text, out);
+	    finding->id, finding->node, finding->what.text);
 
 	output_begin_color(out, color, false);
-	fprintf(out, "%s%*s", language_translate(out, severity),
-	    8 - language_width(out, severity), "");
+	fprintf(out, "%s%*s", _(severity), 8 - language_width(severity), "");
 	output_end_color(out, color, false);
 	fputc(' ', out);
 	output_text(out, finding->subject, COLOR_NONE, false);
-	fprintf(out, "%*s ", MAX(10 - language_width(out, finding->subject), 0),
-	    "");
+	fprintf(out, "%*s ", MAX(10 - language_width(finding->subject), 0), "");
 	finding_pages_print_line(has_id ? finding->id : "",
 	    substitute != NULL ? substitute->meaning : finding->what.text, out);
 	if (substitute != NULL)
@@ -169,7 +166,7 @@ print_totals(
 					   : COLOR_GOOD;
 	char line[64];
 
-	phrase_set(line, sizeof(line), "%u fault%s, %u warning%s", nfaults,
+	snprintf(line, sizeof(line), _("%u fault%s, %u warning%s"), nfaults,
 	    nfaults == 1 ? "" : "s", nwarnings, nwarnings == 1 ? "" : "s");
 	output_line_in_color(
 	    display->out, line, display->has_color ? color : COLOR_NONE, false);

@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
+#include "lib/translate.h"
 
 /*
  * Timeout for a trial start. gaussdb loads hundreds of megabytes of libraries,
@@ -295,8 +295,8 @@ decide_fitness_start(
 		snprintf(program, sizeof(program), "%s/bin/%s",
 		    trial->gausshome, trial->program);
 	else
-		phrase_set(program, sizeof(program),
-		    "%s in the owner's login shell", trial->program);
+		snprintf(program, sizeof(program),
+		    _("%s in the owner's login shell"), trial->program);
 	if (trial->is_absent)
 		findings_add(findings, SEVERITY_FAULT, "database",
 		    "there is no %s, or the owner cannot reach it: if openGauss is elsewhere, type GAUSSHOME=DIRECTORY before this command",

@@ -202,7 +202,7 @@ decide_ipc(enum known removes, unsigned owner_uid, struct findings *findings)
 				 : FINDING_REMOVE_IPC_UNSET,
 	    "host",
 	    "RemoveIPC is %s: when the database's owner logs out, systemd may remove the semaphores of the running database, which then crashes",
-	    removes == KNOWN_YES ? "yes" : "not set");
+	    removes == KNOWN_YES ? "yes" : _("not set"));
 	findings_set_remedy(finding,
 	    "mkdir -p /etc/systemd/logind.conf.d && printf '[Login]\\nRemoveIPC=no\\n' >/etc/systemd/logind.conf.d/gaussha.conf && systemctl restart systemd-logind");
 	return finding;

@@ -391,7 +391,7 @@ corosync_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why)
 	ssize_t n, total = 0;
 
 	if (fd < 0)
-		return fail(why, "read", COROSYNC_FILE);
+		return fail(why, _("read"), COROSYNC_FILE);
 	do {
 		n = read(fd, ret_text + total,
 		    (size_t)(COROSYNC_CONF_MAX - 1 - total));
@@ -399,7 +399,7 @@ corosync_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why)
 	} while (n > 0);
 	close(fd);
 	if (n < 0)
-		return fail(why, "read", COROSYNC_FILE);
+		return fail(why, _("read"), COROSYNC_FILE);
 	ret_text[total] = '\0';
 	if (total < COROSYNC_CONF_MAX - 1 && strlen(ret_text) == (size_t)total)
 		return true;
@@ -419,13 +419,13 @@ write_new_file(const char *text, struct why *why)
 	(void)unlink(NEW_FILE);
 	fd = open(NEW_FILE, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
-		return fail(why, "written", NEW_FILE);
+		return fail(why, _("written"), NEW_FILE);
 	good = stat(COROSYNC_FILE, &before) == 0 &&
 	       write(fd, text, n) == (ssize_t)n &&
 	       fchown(fd, before.st_uid, before.st_gid) == 0 &&
 	       fchmod(fd, before.st_mode & 07777) == 0 && fsync(fd) == 0;
 	if (!good)
-		(void)fail(why, "written", NEW_FILE);
+		(void)fail(why, _("written"), NEW_FILE);
 	close(fd);
 	return good;
 }

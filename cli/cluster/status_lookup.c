@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "gauss/lsn.h"
-#include "lib/phrase.h"
 #include "lib/why.h"
 
 static const struct status_database *
@@ -70,7 +69,7 @@ name_or_id(const char *name, int64_t id, char buf[32])
 {
 	if (name[0] != '\0')
 		return name;
-	phrase_set(buf, 32, "node %" PRId64, id);
+	snprintf(buf, 32, _("node %" PRId64), id);
 	return buf;
 }
 
@@ -92,7 +91,7 @@ status_lookup_presence(const struct status_node *node)
 	if (status_lookup_is_online(node))
 		return "online";
 	return strcmp(node->presence, "away") == 0 ? "offline"
-						   : "not responding";
+						   : _("not responding");
 }
 
 bool

@@ -262,8 +262,8 @@ step_of_plan(
 	step.keeps_facts = action == RUN_STEP || i + 1 < plan->npreparing;
 	if (plan->actions[i] == NODES_UPDATE ||
 	    (plan->actions[i] == NODES_RUN && action != AUTHORISE))
-		step.advice =
-		    "the cluster may tolerate no failure now; " INTERRUPT_REPEAT;
+		step.advice = _(
+		    "the cluster may tolerate no failure now; " INTERRUPT_REPEAT);
 	return step;
 }
 
@@ -320,8 +320,8 @@ describe(void *state, const struct driver_attempt *attempt,
 	plan_print_notes(script, stdout);
 	plan_ask(question);
 	question->keeps_facts = false;
-	question->unapplied =
-	    "# Nothing was changed. To run these commands, repeat this one with --apply.";
+	question->unapplied = _(
+	    "# Nothing was changed. To run these commands, repeat this one with --apply.");
 	it->request->summarise(&it->facts, &it->plan, &question->summary);
 	if (it->request->joins)
 		why_set(&question->declined,
@@ -367,7 +367,8 @@ conclude(const struct change_run *it)
 		backup_setup_warn_of_node(it->facts.node.name);
 	language_print(stdout, "%s %s. The cluster has %u nodes.\n",
 	    it->facts.node.name,
-	    request->joins ? "has joined and can take over" : "is removed",
+	    request->joins ? _("has joined and can take over")
+			   : _("is removed"),
 	    it->facts.nothers + request->joins);
 }
 
@@ -404,10 +405,10 @@ nodes_change(const struct arguments *arguments,
 		.name = request->joins ? "add" : "remove",
 		.needs_root =
 		    request->joins
-			? "add changes the cluster: run it as root"
-			: "remove changes the cluster: run it as root",
-		.examining = "waiting for the state of the nodes",
-		.advice = INTERRUPT_REPEAT,
+			? _("add changes the cluster: run it as root")
+			: _("remove changes the cluster: run it as root"),
+		.examining = _("waiting for the state of the nodes"),
+		.advice = _(INTERRUPT_REPEAT),
 		.observe = observe,
 		.decide = decide,
 		.describe = describe,
@@ -458,8 +459,8 @@ command_add_summarise(const struct nodes_facts *facts,
 
 	(void)plan;
 	summary_add(summary, "Action",
-	    facts->is_listed ? "finish adding %s (%s) to the cluster"
-			     : "add %s (%s) to the cluster",
+	    facts->is_listed ? _("finish adding %s (%s) to the cluster")
+			     : _("add %s (%s) to the cluster"),
 	    name, facts->node.addresses[0]);
 	summary_add(summary, "Nodes", "%s %s afterwards", facts->others, name);
 	summary_add(summary, "Clients",
@@ -489,12 +490,13 @@ summarise_removal(const struct nodes_facts *facts,
 	const char *name = facts->node.name;
 
 	summary_add(summary, "Action",
-	    facts->is_listed ? "remove %s from the cluster%s"
-			     : "finish removing %s from the cluster%s",
+	    facts->is_listed ? _("remove %s from the cluster%s")
+			     : _("finish removing %s from the cluster%s"),
 	    name,
-	    facts->is_listed && !facts->is_online ? "; it must stay off" : "");
+	    facts->is_listed && !facts->is_online ? _("; it must stay off")
+						  : "");
 	summary_add(summary, "Nodes", "%s afterwards%s", facts->others,
-	    plan->allows_lone_primary ? "; one alone may acknowledge commits"
+	    plan->allows_lone_primary ? _("; one alone may acknowledge commits")
 				      : "");
 	summary_add(
 	    summary, "Clients", "stay connected, except readers on %s", name);

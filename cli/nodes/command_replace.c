@@ -300,11 +300,11 @@ print_removal(
 	language_print(stdout,
 	    "%s (%s) replaces %s (%s).\n\n# On a remaining node, as root, or with --apply:\n",
 	    options->new, plan->to, options->old,
-	    options->is_removed ? "no longer in corosync.conf" : plan->from);
+	    options->is_removed ? _("no longer in corosync.conf") : plan->from);
 	print_steps(options->is_removed ? &plan->rest : &plan->removal);
 	language_print(stdout,
 	    "# and replconninfo and pg_hba.conf name %s on all remaining nodes%s.\n",
-	    plan->to, plan->is_filtered ? " once it has joined" : "");
+	    plan->to, plan->is_filtered ? _(" once it has joined") : "");
 }
 
 static void
@@ -381,7 +381,7 @@ change_peers(struct removal *it, struct why *why)
 		(struct request_new_peer){ it->plan.from, it->plan.to }, why))
 		return false;
 	return driver_await(
-		   "waiting for the nodes to configure the new address",
+		   _("waiting for the nodes to configure the new address"),
 		   poll_peers, it, &cause) ||
 	       why_fail(why,
 		   "%.300s: run this command again, or change replconninfo and pg_hba.conf there by hand",
@@ -555,12 +555,13 @@ describe(void *state, const struct driver_attempt *attempt,
 		    it->facts.offline);
 	question->unapplied = NULL;
 	TEXT_COPY(
-	    question->text, "Is the old machine off permanently? Type yes:");
+	    question->text, _("Is the old machine off permanently? Type yes:"));
 	summary_add(summary, "Action",
 	    "remove the lost node %s from the cluster", it->options.old);
 	summary_add(summary, "Nodes", "%s %s", it->options.new,
-	    adds_node(it->arguments) ? "is added next, after a second question"
-				     : "must be added afterwards");
+	    adds_node(it->arguments)
+		? _("is added next, after a second question")
+		: _("must be added afterwards"));
 	summary_add(summary, "Clients", "stay connected");
 	summary_add(summary, "Data", "the remaining nodes keep all of theirs");
 	summary_add(summary, "Undo",
@@ -650,9 +651,9 @@ int
 command_replace(const struct arguments *arguments)
 {
 	static const struct driver_command command = { .name = "replace",
-		.needs_root = "replace changes the cluster: run it as root",
-		.advice = UNFINISHED,
-		.unfinished = UNFINISHED,
+		.needs_root = N_("replace changes the cluster: run it as root"),
+		.advice = N_(UNFINISHED),
+		.unfinished = N_(UNFINISHED),
 		.observe = observe,
 		.decide = decide,
 		.describe = describe,

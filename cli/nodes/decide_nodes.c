@@ -416,8 +416,8 @@ plan_votes(struct nodes_plan *plan)
 {
 	add_action(plan, NODES_SET_VOTES,
 	    plan->votes == 0
-		? "Set \"votes: 0\" in this node's corosync.conf: an odd number of nodes needs no gateway's vote"
-		: "Set \"votes: 1\" in this node's corosync.conf: the gateway decides between two halves");
+		? _("Set \"votes: 0\" in this node's corosync.conf: an odd number of nodes needs no gateway's vote")
+		: _("Set \"votes: 1\" in this node's corosync.conf: the gateway decides between two halves"));
 }
 
 static bool
@@ -435,7 +435,7 @@ plan_sync(struct nodes_plan *plan)
 	cluster_steps_spread(&plan->script);
 	if (!plan->script.is_cut)
 		plan->script.steps[first].why =
-		    "All nodes use this node's corosync.conf";
+		    _("All nodes use this node's corosync.conf");
 }
 
 static void
@@ -458,7 +458,7 @@ plan_device(const struct nodes_facts *facts, struct nodes_plan *plan)
 {
 	if (facts->device == NODES_DEVICE_NONE) {
 		begin_step(plan,
-		    "Two nodes need the gateway as their third vote",
+		    _("Two nodes need the gateway as their third vote"),
 		    "gaussha quorum enable --gateway");
 		plan_step_arg(&plan->script, "%s", facts->gateway);
 	} else if (facts->device == NODES_DEVICE_FOREIGN ||
@@ -467,11 +467,12 @@ plan_device(const struct nodes_facts *facts, struct nodes_plan *plan)
 	}
 	plan_sync(plan);
 	if (facts->starts_at_boot)
-		begin_step(plan, "The quorum device starts at boot",
+		begin_step(plan, _("The quorum device starts at boot"),
 		    "pcs cluster enable --all");
-	begin_step(plan, "Start the quorum device", "pcs cluster start --all");
+	begin_step(
+	    plan, _("Start the quorum device"), "pcs cluster start --all");
 	add_action(plan, NODES_AWAIT_DEVICE,
-	    "Wait until the gateway answers on every node");
+	    _("Wait until the gateway answers on every node"));
 }
 
 /*
@@ -483,7 +484,7 @@ begin_update(const struct cib_database *resource, const char *why,
     struct nodes_plan *plan)
 {
 	add_action(plan, NODES_AWAIT_NO_FAILURE,
-	    "Wait until \"crm_mon -1\" shows no failed action");
+	    _("Wait until \"crm_mon -1\" shows no failed action"));
 	begin_step(plan, why, "pcs resource update");
 	plan_step_arg(&plan->script, "%s", resource->name);
 	plan->actions[plan->script.nsteps - 1] = NODES_UPDATE;
@@ -534,7 +535,7 @@ plan_settings_of_three(const struct nodes_facts *facts,
 	if (!resource->wants_one_standby && !resource->may_stand_alone)
 		return;
 	begin_update(resource,
-	    "Drop the settings of a pair, so that every commit is on two disks",
+	    _("Drop the settings of a pair, so that every commit is on two disks"),
 	    plan);
 	if (resource->wants_one_standby)
 		plan_step_add(&plan->script, "sync_standbys=");
@@ -580,7 +581,7 @@ plan_settings_of_pair(const struct nodes_facts *facts,
 		    resource->name, resource->sync_least.value);
 	if (resource->sync_least.is_set && !sets_standbys)
 		return;
-	begin_update(resource, "The settings of a pair", plan);
+	begin_update(resource, _("The settings of a pair"), plan);
 	if (sets_standbys)
 		plan_step_add(&plan->script, "sync_standbys=1");
 	if (resource->sync_least.is_set)
@@ -590,7 +591,8 @@ plan_settings_of_pair(const struct nodes_facts *facts,
 	plan_note(&plan->script,
 	    "while its standby is down, the primary of %s will acknowledge commits alone%s; to make writes wait instead, set sync_least=1",
 	    resource->name,
-	    resource->is_soft ? ", and with lease=soft they may be lost" : "");
+	    resource->is_soft ? _(", and with lease=soft they may be lost")
+			      : "");
 }
 
 static void
@@ -632,8 +634,8 @@ note_third_node(const struct nodes_facts *facts, struct plan *script)
 {
 	plan_note(script,
 	    facts->is_online
-		? "while %s leaves, for 20 s or more, the database stops if another node fails"
-		: "while %s starts, for 20 s or more, the database stops if another node fails",
+		? _("while %s leaves, for 20 s or more, the database stops if another node fails")
+		: _("while %s starts, for 20 s or more, the database stops if another node fails"),
 	    facts->node.name);
 }
 
@@ -651,7 +653,7 @@ plan_join(const struct nodes_facts *facts, struct nodes_plan *plan)
 	if (has_wrong_votes(facts, plan))
 		plan_votes(plan);
 	cluster_steps_add(&facts->node, &plan->script);
-	plan_step_last(&plan->script)->why = "The node joins the cluster";
+	plan_step_last(&plan->script)->why = _("The node joins the cluster");
 	note_new_node(facts, &plan->script);
 }
 
@@ -667,7 +669,7 @@ plan_rest_of_join(const struct nodes_facts *facts, struct nodes_plan *plan)
 		facts->cast_votes != plan->votes))
 		plan_sync(plan);
 	if (!facts->is_online) {
-		begin_step(plan, "Start the node, now and at boot",
+		begin_step(plan, _("Start the node, now and at boot"),
 		    "pcs cluster enable");
 		plan_step_arg(&plan->script, "%s", facts->node.name);
 		begin_step(plan, NULL, "pcs cluster start");
@@ -687,8 +689,8 @@ decide_nodes_plan_add(
 		cluster_steps_authorise(&facts->node, 1, script);
 		plan_step_add(script, "-u hacluster");
 		plan_step_last(script)->takes_password = true;
-		plan_step_last(script)->why =
-		    "pcs may configure the new server, which is then examined; it needs the password of hacluster";
+		plan_step_last(script)->why = _(
+		    "pcs may configure the new server, which is then examined; it needs the password of hacluster");
 	}
 	if (facts->is_listed)
 		plan_rest_of_join(facts, ret_plan);
@@ -706,14 +708,14 @@ decide_nodes_plan_add(
 	}
 	if (!is_ready)
 		add_action(ret_plan, NODES_AWAIT_COPY,
-		    "Wait until the node has copied the database");
+		    _("Wait until the node has copied the database"));
 	if (facts->nothers == 1 && !facts->is_replacement)
 		plan_device(facts, ret_plan);
 	for (unsigned i = 0; i < facts->ndatabases; i++)
 		plan_settings_of_three(facts, &facts->databases[i], ret_plan);
 	if (script->nsteps > 0)
 		add_action(ret_plan, NODES_AWAIT_JOINED,
-		    "Wait until the node can take over");
+		    _("Wait until the node can take over"));
 }
 
 void
@@ -740,7 +742,7 @@ decide_nodes_plan_remove(
 		cluster_steps_remove(
 		    facts->node.name, !facts->is_online, &ret_plan->script);
 		plan_step_last(&ret_plan->script)->why =
-		    "The node leaves the cluster; its data directory stays";
+		    _("The node leaves the cluster; its data directory stays");
 	}
 	/*
 	 * Distribute corosync.conf again, because pcs --skip-offline also skips
@@ -753,8 +755,8 @@ decide_nodes_plan_remove(
 		plan_device(facts, ret_plan);
 	for (unsigned i = 0; i < facts->ndatabases; i++)
 		plan_settings_of_pair(facts, &facts->databases[i], ret_plan);
-	add_action(
-	    ret_plan, NODES_AWAIT_LEFT, "Wait until a standby can take over");
+	add_action(ret_plan, NODES_AWAIT_LEFT,
+	    _("Wait until a standby can take over"));
 }
 
 bool

@@ -137,8 +137,8 @@ reach_gateway(const struct status_database *status, struct why *why)
 		    (reach[0] != '\0' && reach[0] != '0'))
 			continue;
 		return why_fail(why, "the quorum device of %s %s", node->name,
-		    reach[0] == '0' ? "gets no reply from the gateway"
-				    : "does not run yet");
+		    reach[0] == '0' ? _("gets no reply from the gateway")
+				    : _("does not run yet"));
 	}
 	return true;
 }
@@ -572,7 +572,7 @@ check_last_host(struct create_facts *hosts, struct why *ret_fault)
 
 		if (finding->severity == SEVERITY_FAULT)
 			why_set(ret_fault, "%.300s%s%.150s", finding->what.text,
-			    finding->remedy[0] == '\0' ? "" : "; run ",
+			    finding->remedy[0] == '\0' ? "" : _("; run "),
 			    finding->remedy);
 	}
 }

@@ -244,7 +244,6 @@ read_reply(struct remote_node *node, const char *output)
 		node->state = REMOTE_FAILED;
 		return false;
 	}
-	language_receive(output);
 	why_set(&node->why, "%s", reply->reason);
 	if (reply->result == ENVELOPE_UNKNOWN)
 		node->state = REMOTE_TOO_OLD;

@@ -64,7 +64,7 @@ serve_request(const char *text, struct envelope *request, struct json *data,
 		why_prefix(why, "the request is invalid");
 		return ENVELOPE_FAILED;
 	}
-	language_begin_reply(request->language);
+	language_init_reply(request->language);
 	for (size_t i = 0; i < NCOMMANDS; i++)
 		if (strcmp(commands[i]->name, request->command) == 0)
 			return envelope_parse_request(text,
@@ -89,7 +89,6 @@ serve_envelope(const char *text)
 
 	envelope_end_reply(&reply, result, why.text);
 	envelope_close(&request);
-	language_end_reply(stdout);
 	/*
 	 * Begin a new line, because the command's output may not end with one.
 	 */

@@ -23,7 +23,6 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "cli/tool.h"
-#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/tree.h"
@@ -214,7 +213,7 @@ summarize(FILE *out, const struct remote_nodes *peers, struct time_span span)
 
 		if (peer->why.text[0] == '\0')
 			continue;
-		phrase_set(line, sizeof(line), "Missing: %s: %s", peer->name,
+		snprintf(line, sizeof(line), _("Missing: %s: %s"), peer->name,
 		    peer->why.text);
 		output_line(out, line);
 		is_complete = false;
@@ -235,8 +234,12 @@ write_summary(const char *directory, const struct remote_nodes *peers,
 
 	snprintf(path, sizeof(path), "%s/summary.txt", directory);
 	out = fopen(path, "we");
-	if (out != NULL)
+	if (out != NULL) {
+		const locale_t paused = translate_pause();
+
 		summarize(out, peers, span);
+		translate_resume(paused);
+	}
 	if (out != NULL && fclose(out) == 0)
 		return true;
 	return why_fail(why, "cannot write %.256s", path);
@@ -281,7 +284,7 @@ command_report(const struct arguments *arguments)
 		return STATUS_USAGE;
 	}
 	if (!driver_require_root(
-		"only root can read the logs for a report", &why))
+		_("only root can read the logs for a report"), &why))
 		return output_failure(&why);
 	(void)umask(077);
 	report_part_catch_signals();

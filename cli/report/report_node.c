@@ -402,7 +402,10 @@ report_node_collect(const char *directory, struct time_span span,
 		: -1;
 	error = errno;
 	if (part->directory >= 0) {
+		const locale_t paused = translate_pause();
+
 		collect(part, corosync);
+		translate_resume(paused);
 		close(part->directory);
 		error = part->error;
 	}

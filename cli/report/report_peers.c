@@ -156,8 +156,9 @@ fetch(struct remote_node *peer, const char *directory)
 		moment_after(started_at, PART_TRANSFER_ALL_MS), &why) ||
 	    !report_peers_unpack(fd, path, &why))
 		why_set(&peer->why, "%.400s%s", why.text,
-		    peer->transfer.has_peer ? ""
-					    : ", or another report has begun");
+		    peer->transfer.has_peer
+			? ""
+			: _(", or another report has begun"));
 	close(fd);
 }
 

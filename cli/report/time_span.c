@@ -98,7 +98,7 @@ time_span_parse(const char *since, const char *from, const char *to, time_t now,
 		return refuse_time("--from", from, why);
 	if (span.from > span.to)
 		return why_fail(why, "--from is %s",
-		    to != NULL ? "later than --to" : "in the future");
+		    to != NULL ? _("later than --to") : _("in the future"));
 	*ret_span = span;
 	return true;
 }

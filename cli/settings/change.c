@@ -11,7 +11,6 @@
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/hba.h"
 #include "gauss/wal/wal_files.h"
-#include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -145,7 +144,7 @@ parse_rule(
 
 	(void)hba_edit_next(&text, ret_rule);
 	method = hba_method(ret_rule, &error);
-	phrase_set(whole, sizeof(whole), "%s reject", ret_rule);
+	snprintf(whole, sizeof(whole), "%s reject", ret_rule);
 	if (kind == CHANGE_REMOVE && hba_covers(whole, whole))
 		return true;
 	if (method != NULL && kind == CHANGE_ADD)
@@ -154,7 +153,7 @@ parse_rule(
 	    "the rule \"%.200s\" is invalid, because %.100s: write it like " RULE_EXAMPLE,
 	    ret_rule,
 	    hba_method(whole, NULL) != NULL && !hba_covers(ret_rule, ret_rule)
-		? "a column is missing"
+		? _("a column is missing")
 		: error.text);
 }
 
@@ -443,7 +442,7 @@ decide_change_explain_unit(
 {
 	char quoted[CONF_NAME_MAX + 16];
 
-	phrase_set(quoted, sizeof(quoted), "parameter \"%s\"", name);
+	snprintf(quoted, sizeof(quoted), "parameter \"%s\"", name);
 	if (unit[0] == '\0' || strstr(cause, quoted) == NULL)
 		return;
 	if (strstr(cause, "outside the valid range") != NULL)
@@ -453,7 +452,7 @@ decide_change_explain_unit(
 	else
 		why_set(remedy,
 		    "write a whole number with %s, in this letter case; a bare number is in units of %s",
-		    strchr(unit, 'B') != NULL ? "kB, MB or GB"
-					      : "ms, s, min, h or d",
+		    strchr(unit, 'B') != NULL ? _("kB, MB or GB")
+					      : _("ms, s, min, h or d"),
 		    unit);
 }

@@ -16,7 +16,6 @@
 #include "cli/terminal/output.h"
 #include "gauss/settings/setting_table.h"
 #include "lib/fnv1a.h"
-#include "lib/phrase.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
 
@@ -65,9 +64,9 @@ print_difference(struct comparison *comparison, const char *sentence,
 		return;
 	}
 	(void)shell_words_quote(operand, quoted, sizeof(quoted));
-	phrase_set(line, sizeof(line),
-	    "%.1500s: run gaussha %.16s %s%s%.64s --apply", sentence, command,
-	    quoted, comparison->database[0] == '\0' ? "" : " --db ",
+	snprintf(line, sizeof(line),
+	    _("%.1500s: run gaussha %.16s %s%s%.64s --apply"), sentence,
+	    command, quoted, comparison->database[0] == '\0' ? "" : " --db ",
 	    comparison->database);
 	output_line(comparison->out, line);
 }
@@ -365,7 +364,7 @@ differences_find(
 		output_line_format(out,
 		    "postgresql.conf or pg_hba.conf on %s is not as on %s: run gaussha status %s to see the difference",
 		    result->nodes, nodes[0].name,
-		    geteuid() == 0 ? "again" : "as root");
+		    geteuid() == 0 ? _("again") : _("as root"));
 	}
 	return fclose(out) == 0 ? result->lines : "";
 }

@@ -59,7 +59,8 @@ ask_nodes(struct rollout *rollout, const char *verb, unsigned first,
 	if (!change_format(&rollout->change, text))
 		return why_fail(why,
 		    "the change is too large: split it into several commands");
-	progress_begin_logged("waiting for the nodes to %s the change", verb);
+	progress_begin_logged(
+	    "waiting for the nodes to %s the change", _(verb));
 	ok = settings_nodes_ask(&rollout->nodes, first, end, verb, text, why);
 	progress_end();
 	return ok;
@@ -226,7 +227,7 @@ decide_rollout_step(
 {
 	if (attempt->nacts == 0 && !has_work(state, why))
 		return (struct driver_step){ .verdict = DRIVER_REFUSE,
-			.unfinished = UNCHANGED };
+			.unfinished = _(UNCHANGED) };
 	return (struct driver_step){ .verdict = DRIVER_ACT,
 		.action = attempt->last.action + 1,
 		.keeps_facts = true,
@@ -464,9 +465,9 @@ act(void *state, const struct driver_step *step, struct why *why)
 
 const struct driver_command rollout_driver = {
 	.name = "set",
-	.needs_root = "this command changes all nodes: run it as root",
-	.advice = INTERRUPT_REPEAT,
-	.unfinished = INTERRUPT_REPEAT,
+	.needs_root = N_("this command changes all nodes: run it as root"),
+	.advice = N_(INTERRUPT_REPEAT),
+	.unfinished = N_(INTERRUPT_REPEAT),
 	.observe = observe,
 	.decide = decide_rollout_step,
 	.describe = describe,

@@ -161,7 +161,7 @@ local_change_read(struct local_change *local, const char *file, struct why *why)
 		return true;
 	return why_fail(why, "cannot read %.300s/%s: %s",
 	    local->instance.datadir, file,
-	    n < 0 ? strerror((int)-n) : "it is not a text file");
+	    n < 0 ? strerror((int)-n) : _("it is not a text file"));
 }
 
 /* Copies the value or rule in local->before that the item replaces, or "". */
@@ -266,8 +266,9 @@ static void
 explain_rejection(const struct local_change *local, const struct change *change,
     const char *cause, struct why *why)
 {
-	struct why remedy = { "correct the name or the value" };
+	struct why remedy;
 
+	why_set(&remedy, "correct the name or the value");
 	for (unsigned i = 0; i < change->n; i++) {
 		const struct server_setting *setting =
 		    local_change_setting(local, change->items[i].name);

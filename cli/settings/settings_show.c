@@ -8,6 +8,7 @@
 #include "cli/settings/differences.h"
 #include "cli/terminal/output.h"
 #include "lib/text.h"
+#include "lib/translate.h"
 
 #define NAMES_MAX 1024
 
@@ -106,10 +107,10 @@ print_files(const struct settings_node *node,
 {
 	const char *reason =
 	    !node->reply->is_whole
-		? "its GaussHA 0.6.0 does not report the value in force"
+		? _("its GaussHA 0.6.0 does not report the value in force")
 	    : node->reply->shown == NULL
-		? "its server does not answer"
-		: "its server does not show the value in force";
+		? _("its server does not answer")
+		: _("its server does not show the value in force");
 
 	if (written != NULL)
 		output_line_format(out, "  %s has '%s' in %s; %s", node->name,

@@ -161,7 +161,7 @@ list_datadirs(const struct adopt_server *servers, unsigned n, struct why *why)
 	char text[WHY_MAX] = "";
 
 	for (unsigned i = 0; i < n; i++)
-		TEXT_APPEND(text, "%s%s of %s", i == 0 ? "" : ", ",
+		TEXT_APPEND(text, _("%s%s of %s"), i == 0 ? "" : ", ",
 		    servers[i].datadir, servers[i].owner);
 	why_set(why, "%.400s", text);
 }
@@ -198,8 +198,8 @@ adopt_server_choose(
 	list_datadirs(servers, n, why);
 	why_prefix(why,
 	    datadir[0] == '\0'
-		? "type the data directory of the database; these are in use"
-		: "no server runs in %s, but in",
+		? _("type the data directory of the database; these are in use")
+		: _("no server runs in %s, but in"),
 	    datadir);
 	return false;
 }
@@ -218,18 +218,19 @@ static const struct {
 } known_managers[] = {
 	{ "om_monitor",
 	    { "openGauss CM (om_monitor)",
-		"crontab -e   # as the database's owner: remove the line of om_monitor; then: pkill om_monitor; pkill cm_agent; pkill cm_server; on every node" } },
+		N_("crontab -e   # as the database's owner: remove the line of om_monitor; then: pkill om_monitor; pkill cm_agent; pkill cm_server; on every node") } },
 	{ "cm_agent",
 	    { "openGauss CM (cm_agent)",
-		"pkill cm_agent; pkill cm_server   # on every node" } },
+		N_("pkill cm_agent; pkill cm_server   # on every node") } },
 	{ "patroni",
 	    { "Patroni",
-		"patronictl pause && systemctl disable --now patroni   # on every node" } },
+		N_("patronictl pause && systemctl disable --now patroni   # on every node") } },
 	{ "mogha",
-	    { "MogHA", "systemctl disable --now mogha   # on every node" } },
+	    { "MogHA",
+		N_("systemctl disable --now mogha   # on every node") } },
 	{ "keepalived",
-	    { "keepalived, which may hold the clients' address",
-		"systemctl disable --now keepalived   # on every node" } },
+	    { N_("keepalived, which may hold the clients' address"),
+		N_("systemctl disable --now keepalived   # on every node") } },
 	{ "repmgrd", { "repmgr", "systemctl disable --now repmgrd" } },
 };
 
@@ -289,8 +290,8 @@ adopt_managers_find(
 			ret_managers[n++] = known_managers[i].manager;
 	if (n == 0 && has_crontab(owner))
 		ret_managers[n++] = (struct adopt_manager){
-			"the owner's crontab, which starts it",
-			"crontab -e   # as the owner: remove that line",
+			_("the owner's crontab, which starts it"),
+			_("crontab -e   # as the owner: remove that line"),
 		};
 	return n;
 }

@@ -23,7 +23,7 @@ is_writable(const struct status_database *database, struct why *why)
 	if (promotion->writable)
 		return true;
 	return why_fail(why, "writes wait: %s",
-	    reason[0] != '\0' ? reason : "this node is not the primary yet");
+	    reason[0] != '\0' ? reason : _("this node is not the primary yet"));
 }
 
 static void
@@ -210,7 +210,8 @@ await_database_until(const char *name, await_reader *reader,
 		.name = name, .reader = reader, .context = context, .ms = ms
 	};
 
-	if (driver_await("waiting for the database", poll_database, &wait, why))
+	if (driver_await(
+		_("waiting for the database"), poll_database, &wait, why))
 		return true;
 	*why = wait.state.missing;
 	return false;

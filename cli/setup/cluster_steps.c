@@ -6,7 +6,6 @@
 
 #include "cli/setup/plan.h"
 #include "fencing/tolerance.h"
-#include "lib/phrase.h"
 
 unsigned
 cluster_steps_tolerance_s(const struct cluster_tolerance *tolerance)
@@ -23,10 +22,10 @@ const char *
 cluster_steps_origin(const struct cluster_tolerance *tolerance)
 {
 	if (tolerance->option_s != 0)
-		return "as --tolerate says";
+		return _("as --tolerate says");
 	return tolerance->is_virtual
-		   ? "the default in a virtual machine (--tolerate)"
-		   : "the default on hardware (--tolerate)";
+		   ? _("the default in a virtual machine (--tolerate)")
+		   : _("the default on hardware (--tolerate)");
 }
 
 void
@@ -46,8 +45,8 @@ cluster_steps_tolerate(unsigned tolerance_s, struct plan *plan)
 	    plan_step_last(plan)->await == PLAN_AWAIT_NOTHING)
 		plan_step_last(plan)->await = PLAN_AWAIT_PRIMARY;
 	plan_step_begin(plan, "gaussha tolerate %u --apply --yes", tolerance_s);
-	plan_step_last(plan)->why =
-	    "Fit the cluster's timeouts, wal_sender_timeout and wal_receiver_timeout to the tolerance";
+	plan_step_last(plan)->why = _(
+	    "Fit the cluster's timeouts, wal_sender_timeout and wal_receiver_timeout to the tolerance");
 }
 
 /* pcs assigns the "link" options to the links in the order in which they are
@@ -91,8 +90,8 @@ cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
 	add_links(nodes[0].naddresses, tolerance_s, plan);
 	cluster_steps_totem(tolerance_s, plan);
 	plan->tolerance_s = tolerance_s;
-	phrase_set(plan->cluster_comment, sizeof(plan->cluster_comment),
-	    "The cluster tolerates stalls of %u s, %s", tolerance_s, origin);
+	snprintf(plan->cluster_comment, sizeof(plan->cluster_comment),
+	    _("The cluster tolerates stalls of %u s, %s"), tolerance_s, origin);
 	plan_step_last(plan)->why = plan->cluster_comment;
 }
 
@@ -123,7 +122,7 @@ cluster_steps_spread(struct plan *plan)
 {
 	plan_step_begin(plan, "pcs cluster sync corosync");
 	plan_step_last(plan)->why =
-	    "Finish an interrupted removal on all remaining nodes";
+	    _("Finish an interrupted removal on all remaining nodes");
 	plan_step_begin(plan, "pcs cluster reload corosync");
 }
 

@@ -31,7 +31,6 @@
 #include "cli/terminal/table.h"
 #include "gauss/instance.h"
 #include "gauss/settings/conf_file.h"
-#include "lib/phrase.h"
 #include "protocol/keeper_calls.h"
 
 /*
@@ -67,7 +66,7 @@ choose_database(const struct cib *cib, const char *name, struct why *why)
 		}
 	if (found == NULL)
 		why_set(why, "the cluster manages no %s%s",
-		    name[0] == '\0' ? "database" : "database ", name);
+		    name[0] == '\0' ? _("database") : _("database "), name);
 	return found;
 }
 
@@ -179,7 +178,7 @@ static bool
 release_record(const char *name, struct why *why)
 {
 	return is_unknown(name) ||
-	       driver_await("waiting for all nodes to release the database",
+	       driver_await(_("waiting for all nodes to release the database"),
 		   poll_release, &name, why);
 }
 
@@ -354,8 +353,8 @@ print_undo_result(bool was_interrupted)
 {
 	language_print(stdout,
 	    was_interrupted
-		? "The cluster no longer manages the database. A node that has booted since the first attempt may not run it: check with gs_ctl query that there is a primary, and otherwise start the last one with gs_ctl restart -M primary.\n"
-		: "The database keeps running, and the cluster no longer manages it.\n");
+		? _("The cluster no longer manages the database. A node that has booted since the first attempt may not run it: check with gs_ctl query that there is a primary, and otherwise start the last one with gs_ctl restart -M primary.\n")
+		: _("The database keeps running, and the cluster no longer manages it.\n"));
 }
 
 static bool
@@ -382,13 +381,13 @@ act_release(void *state, const struct driver_step *step, struct why *why)
 static void
 print_nodes(const struct adopt_facts *facts)
 {
-	static const char *const heads[] = { "NODE", "ADDRESS", "ROLE", "NAME",
-		"STREAMS", "KEEPER" };
+	static const char *const heads[] = { N_("NODE"), N_("ADDRESS"),
+		N_("ROLE"), N_("NAME"), N_("STREAMS"), N_("KEEPER") };
 	static struct table table;
 	static char line[2 * PATH_MAX + 256];
 
-	phrase_set(line, sizeof(line),
-	    "openGauss in %s, port %u, owner %s, programs in %s",
+	snprintf(line, sizeof(line),
+	    _("openGauss in %s, port %u, owner %s, programs in %s"),
 	    facts->instance.datadir, facts->instance.port,
 	    facts->instance.owner, facts->instance.gausshome);
 	output_line(stdout, line);
@@ -520,7 +519,7 @@ decide_takeover(
 	if (ndone == plan->nsteps)
 		return plan_last_act(CONCLUDE);
 	step = plan_act(RUN_STEP, ndone + 1);
-	step.unfinished = UNFINISHED;
+	step.unfinished = _(UNFINISHED);
 	return step;
 }
 
@@ -538,7 +537,7 @@ summarise_takeover(const struct adopt_run *it, struct summary *summary)
 	summary_add(summary, "Nodes",
 	    "%s; a lost node is rebooted with all its programs", nodes);
 	summary_add(summary, "Address", "%s, port %u",
-	    vips[0] != '\0' ? vips : "no virtual IP is added",
+	    vips[0] != '\0' ? vips : _("no virtual IP is added"),
 	    facts->instance.port);
 	summary_add(summary, "Clients",
 	    "the database keeps serving; writes wait for a moment");
@@ -562,7 +561,7 @@ describe_takeover(void *state, const struct driver_attempt *attempt,
 	if (it->findings.n > 0) {
 		putchar('\n');
 		language_line(stdout,
-		    nfaults > 0 ? "This must be solved first:" : "Note:");
+		    nfaults > 0 ? _("This must be solved first:") : _("Note:"));
 	}
 	findings_print(&it->findings, stdout);
 	if (!plan_check(&it->plan, why))
@@ -590,7 +589,7 @@ act_takeover(void *state, const struct driver_step *step, struct why *why)
 
 	if (step->action == RUN_STEP)
 		return plan_apply_step(plan, step->target - 1, why);
-	if (!driver_await("waiting for the primary to acknowledge commits",
+	if (!driver_await(_("waiting for the primary to acknowledge commits"),
 		poll_takeover, plan->database, why)) {
 		why_prefix(why,
 		    "the cluster manages the database, but writes still wait; \"pcs resource restart %s-clone\" tries again, \"gaussha adopt --undo\" ends the cluster's management",
@@ -610,16 +609,17 @@ int
 command_adopt(const struct arguments *arguments)
 {
 	static const struct driver_command adopt = { .name = "adopt",
-		.needs_root = NEEDS_ROOT,
-		.examining = "examining the database and the cluster",
-		.advice = "the completed steps remain in effect; " UNFINISHED,
+		.needs_root = N_(NEEDS_ROOT),
+		.examining = N_("examining the database and the cluster"),
+		.advice =
+		    N_("the completed steps remain in effect; " UNFINISHED),
 		.observe = observe_takeover,
 		.decide = decide_takeover,
 		.describe = describe_takeover,
 		.act = act_takeover };
 	static const struct driver_command undo = { .name = "adopt --undo",
-		.needs_root = NEEDS_ROOT,
-		.unfinished = INTERRUPT_REPEAT,
+		.needs_root = N_(NEEDS_ROOT),
+		.unfinished = N_(INTERRUPT_REPEAT),
 		.observe = observe_release,
 		.decide = decide_release,
 		.describe = describe_release,

@@ -157,7 +157,7 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 	if (attempt->nacts == 0 && password_is_needed(&it->plan)) {
 		struct driver_step step = plan_act(READ_PASSWORD, 0);
 
-		step.advice = INTERRUPT_UNCHANGED;
+		step.advice = _(INTERRUPT_UNCHANGED);
 		return step;
 	}
 	/*
@@ -205,15 +205,15 @@ summarise(const struct create_facts *facts, struct summary *summary)
 	summary_add(summary, "Nodes", "%s", nodes);
 	summary_add(summary, "Address", "%s",
 	    facts->client_networks[0] != '\0' ? facts->client_networks
-					      : "no virtual IP is added");
+					      : _("no virtual IP is added"));
 	summary_add(summary, "Port", "%u", instance->port);
 	summary_add(summary, "Directory", "%s (%s)", instance->datadir,
-	    facts->data == CREATE_DATA_NONE ? "a new database"
-					    : "the existing database");
+	    facts->data == CREATE_DATA_NONE ? _("a new database")
+					    : _("the existing database"));
 	summary_add(summary, "Lost node", "is rebooted with all its programs%s",
 	    decide_resources_is_soft(&facts->adopt)
-		? ", unless it hangs (lease=soft)"
-		: "; a standby takes over");
+		? _(", unless it hangs (lease=soft)")
+		: _("; a standby takes over"));
 }
 
 static bool
@@ -287,8 +287,8 @@ int
 command_create(const struct arguments *arguments)
 {
 	static const struct driver_command command = { .name = "create",
-		.needs_root = "create makes a cluster: run it as root",
-		.examining = "examining the nodes and openGauss",
+		.needs_root = N_("create makes a cluster: run it as root"),
+		.examining = N_("examining the nodes and openGauss"),
 		.observe = observe,
 		.decide = decide,
 		.describe = describe,

@@ -28,7 +28,6 @@
 #include "gauss/files/trusted_path.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
-#include "lib/phrase.h"
 #include "lib/why.h"
 
 #define FILE_MAX 65536
@@ -76,11 +75,11 @@ open_file(const char *path, struct why *why)
 		if (walk.error != 0)
 			error = strerror(walk.error);
 		else if (!S_ISREG(walk.st.st_mode))
-			error = "it is not a regular file";
+			error = _("it is not a regular file");
 		else if (walk.link_owner != 0 && walk.link_owner != geteuid() &&
 			 walk.link_owner != walk.st.st_uid)
-			error =
-			    "a link on the way belongs to another user than the file: name the file itself";
+			error = _(
+			    "a link on the way belongs to another user than the file: name the file itself");
 		else
 			file = fopen(found, "re");
 	}
@@ -298,8 +297,8 @@ ask_to_run(const struct import *it, struct driver_question *question)
 	plan_print_steps(plan, plan->nfirst, plan->nsteps, stdout);
 	plan_print_access(plan, stdout);
 	warn_of_lease(it);
-	phrase_set(question->text, sizeof(question->text),
-	    "Run these %u commands in this cluster? Type yes:",
+	snprintf(question->text, sizeof(question->text),
+	    _("Run these %u commands in this cluster? Type yes:"),
 	    plan->nsteps - plan->nfirst);
 	summary_add(summary, "Action",
 	    "the cluster starts and manages the database; MogHA must be off");
@@ -364,8 +363,8 @@ int
 command_import(const struct arguments *arguments)
 {
 	static const struct driver_command command = { .name = "import",
-		.examining = "reading the file",
-		.unfinished = INTERRUPT_RESUME,
+		.examining = N_("reading the file"),
+		.unfinished = N_(INTERRUPT_RESUME),
 		.observe = observe,
 		.decide = decide,
 		.describe = describe,

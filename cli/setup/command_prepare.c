@@ -241,9 +241,9 @@ int
 command_prepare(const struct arguments *arguments)
 {
 	static const struct driver_command command = { .name = "prepare",
-		.needs_root = "prepare sets up this server: run it as root",
+		.needs_root = N_("prepare sets up this server: run it as root"),
 		.lock = LOCK_NODE,
-		.examining = "examining this server",
+		.examining = N_("examining this server"),
 		.observe = observe,
 		.decide = decide,
 		.describe = describe,

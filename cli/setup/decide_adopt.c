@@ -104,8 +104,8 @@ check_managers(const struct adopt_facts *facts, struct findings *findings)
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"%s manages it: two managers would work against each other",
-			facts->managers[i].name),
-		    "%s", facts->managers[i].remedy);
+			_(facts->managers[i].name)),
+		    "%s", _(facts->managers[i].remedy));
 }
 
 /*

@@ -128,10 +128,10 @@ decide_create_peers(const struct create_facts *facts, struct findings *findings)
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, nodes,
 			ahead_s < 0
-			    ? "the clock of %s is %" PRId64
-			      " s behind: the times of backups and logs would be wrong"
-			    : "the clock of %s is %" PRId64
-			      " s ahead: the times of backups and logs would be wrong",
+			    ? _("the clock of %s is %" PRId64
+				" s behind: the times of backups and logs would be wrong")
+			    : _("the clock of %s is %" PRId64
+				" s ahead: the times of backups and logs would be wrong"),
 			facts->nodes[i].name, ahead_s < 0 ? -ahead_s : ahead_s),
 		    "chronyc makestep   # on every node; without a time server, date -s");
 	}
@@ -331,8 +331,8 @@ check_database(const struct create_facts *facts, struct findings *findings)
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"%s manages openGauss here: two managers would fight "
 			"over it",
-			adopt->managers[i].name),
-		    "%s", adopt->managers[i].remedy);
+			_(adopt->managers[i].name)),
+		    "%s", _(adopt->managers[i].remedy));
 	if (facts->data == CREATE_DATA_SERVES && !adopt->is_alone &&
 	    decide_resources_find(adopt) == NULL)
 		findings_set_remedy(
@@ -405,8 +405,8 @@ plan_nodes(const struct create_facts *facts, struct plan *plan)
 		plan_step_add(plan, "-u hacluster");
 		plan_step_last(plan)->takes_password = true;
 		plan_step_last(plan)->why =
-		    "pcs may configure all nodes; it needs the password of "
-		    "hacluster";
+		    _("pcs may configure all nodes; it needs the password of "
+		      "hacluster");
 	}
 	if (!facts->has_cluster)
 		cluster_steps_set_up("gaussha", facts->nodes, facts->nnodes,
@@ -491,7 +491,7 @@ plan_first_timers(const struct create_facts *facts, struct plan *plan)
 	    facts->adopt.cluster.cib.ndatabases > 0 ||
 	    tolerance->option_s <= tolerance->present_s)
 		return;
-	begin_step(plan, "Corosync's timers for the new tolerance",
+	begin_step(plan, _("Corosync's timers for the new tolerance"),
 	    "pcs cluster config update");
 	cluster_steps_totem(tolerance->option_s, plan);
 }
@@ -505,7 +505,8 @@ plan_device(const struct create_facts *facts,
 
 	if (gateway == NULL)
 		return false;
-	begin_step(plan, "The gateway decides between two halves, on all nodes",
+	begin_step(plan,
+	    _("The gateway decides between two halves, on all nodes"),
 	    "gaussha quorum enable --gateway");
 	plan_step_arg(plan, "%s", gateway);
 	plan_step_begin(plan, "pcs cluster sync corosync");
@@ -533,18 +534,18 @@ plan_cluster(const struct create_facts *facts,
 	plan_nodes(facts, plan);
 	if (lacks_cluster_somewhere(facts) && is_unfinished(facts))
 		begin_step(plan,
-		    "An interrupted setup has not reached every node",
+		    _("An interrupted setup has not reached every node"),
 		    "pcs cluster sync corosync");
 	plan_first_timers(facts, plan);
 	changes_device = plan_device(facts, options, plan);
 	if (facts->names_nodes || is_unfinished(facts) || changes_device)
-		begin_step(plan, "Every node starts the cluster at boot",
+		begin_step(plan, _("Every node starts the cluster at boot"),
 		    "pcs cluster enable --all");
 	if (!facts->is_online || changes_device) {
-		begin_step(plan, "Start the cluster",
+		begin_step(plan, _("Start the cluster"),
 		    "pcs cluster start --all --wait=60");
 		plan_step_last(plan)->awaited =
-		    "all nodes to join, which can take a minute";
+		    _("all nodes to join, which can take a minute");
 	}
 }
 
@@ -610,7 +611,7 @@ static void
 plan_rules(
     const struct create_facts *facts, const char *command, struct plan *plan)
 {
-	const char *why = "The nodes may copy the database from each other";
+	const char *why = _("The nodes may copy the database from each other");
 	const char *vips = facts->client_networks;
 	char vip[NODE_CONF_NAME_MAX];
 
@@ -624,8 +625,8 @@ plan_rules(
 		if (i == 0 && facts->data == CREATE_DATA_SERVES)
 			need_filter(facts, plan);
 	}
-	why =
-	    "Clients in the network of the virtual IP log in with TLS and a password";
+	why = _(
+	    "Clients in the network of the virtual IP log in with TLS and a password");
 	while (facts->adopt.is_new && items_next(&vips, vip)) {
 		if (strchr(vip, '/') == NULL)
 			continue;
@@ -679,7 +680,7 @@ plan_settings(
 
 	plan_certificate(name, facts->client_networks, plan);
 	plan_step_add(plan, "--datadir %s", facts->adopt.instance.datadir);
-	begin_owner_step(facts, plan, "Its settings", "gs_guc set -D");
+	begin_owner_step(facts, plan, _("Its settings"), "gs_guc set -D");
 	snprintf(
 	    setting, sizeof(setting), "port=%u", facts->adopt.instance.port);
 	add_setting(plan, setting);
@@ -715,7 +716,7 @@ plan_missing_settings(
 
 	if (decide_setting_next_advice(&facts->settings, &position, &advice)) {
 		begin_owner_step(facts, plan,
-		    "Standbys replay faster than with openGauss's defaults",
+		    _("Standbys replay faster than with openGauss's defaults"),
 		    command);
 		add_advised_settings(facts, plan);
 	}
@@ -725,13 +726,13 @@ plan_missing_settings(
 		return;
 	if (facts->adopt.lacks_thread_pool) {
 		begin_owner_step(facts, plan,
-		    "Without the thread pool, openGauss does not always ask clients for a password",
+		    _("Without the thread pool, openGauss does not always ask clients for a password"),
 		    "gs_guc set -D");
 		add_setting(plan, THREAD_POOL_ON);
 	}
 	if (facts->lacks_senders) {
-		begin_owner_step(facts, plan, "Each standby needs a WAL sender",
-		    "gs_guc set -D");
+		begin_owner_step(facts, plan,
+		    _("Each standby needs a WAL sender"), "gs_guc set -D");
 		add_setting(plan, WAL_SENDERS_FOR_ALL);
 	}
 }
@@ -740,10 +741,10 @@ static void
 plan_start(const struct create_facts *facts, struct plan *plan)
 {
 	begin_owner_step(
-	    facts, plan, "Start it as the primary", "gs_ctl start -D");
+	    facts, plan, _("Start it as the primary"), "gs_ctl start -D");
 	plan_step_add(plan, "-M primary");
 	plan_step_last(plan)->awaited =
-	    "openGauss to start, which can take a minute";
+	    _("openGauss to start, which can take a minute");
 	plan_step_last(plan)->starts_server = true;
 	need_filter(facts, plan);
 }
@@ -765,7 +766,7 @@ plan_data(const struct create_facts *facts, const char *name, struct plan *plan)
 		plan_missing_settings(facts, command, plan);
 	if (!facts->names_peers) {
 		begin_owner_step(
-		    facts, plan, "Where the other nodes are", command);
+		    facts, plan, _("Where the other nodes are"), command);
 		if (facts->is_local && !facts->adopt.is_new)
 			add_setting(plan, "listen_addresses='*'");
 		if (facts->adopt.instance.application_name[0] == '\0')
@@ -800,8 +801,8 @@ plan_new_addresses(
 	plan_step_begin(plan,
 	    "gaussha set listen_addresses=%s --db %s --apply --yes", addresses,
 	    name);
-	plan_step_last(plan)->why =
-	    "All nodes listen on the address; if gaussha status then asks for it, run gaussha restart";
+	plan_step_last(plan)->why = _(
+	    "All nodes listen on the address; if gaussha status then asks for it, run gaussha restart");
 }
 
 /* Removes the resource and its constraints from the facts. */
@@ -831,7 +832,7 @@ plan_undo(const struct create_facts *facts, const char *requested,
 	    decide_resources_find(&facts->adopt);
 
 	begin_step(plan,
-	    "No node has the database of an earlier attempt: the cluster forgets it",
+	    _("No node has the database of an earlier attempt: the cluster forgets it"),
 	    "gaussha adopt --undo --yes");
 	*ret_after = *facts;
 	if (existing == NULL) {
@@ -872,6 +873,6 @@ decide_create_plan(const struct create_facts *facts,
 		plan_new_addresses(facts, name, ret_plan);
 	decide_resources(&current->adopt, &options->resources, ret_plan);
 	if (only_enables && ret_plan->nsteps == 1)
-		ret_plan->steps[0].why =
-		    "Nothing is left to be done, unless a node does not start the cluster at boot";
+		ret_plan->steps[0].why = _(
+		    "Nothing is left to be done, unless a node does not start the cluster at boot");
 }

@@ -8,6 +8,7 @@
 #include "cli/setup/decide_resources.h"
 #include "gauss/files/no_data.h"
 #include "lib/shell_words.h"
+#include "lib/translate.h"
 
 static const char database[] = "database";
 
@@ -217,7 +218,7 @@ plan_remove_placeholder(
 	    "test ! -e global; then rm -f " NO_DATA_PLACEHOLDER_FILES "; fi",
 	    quoted);
 	describe_owner_step(facts,
-	    "Remove the settings that the cluster has put in the place of the lost database",
+	    _("Remove the settings that the cluster has put in the place of the lost database"),
 	    plan);
 }
 
@@ -232,12 +233,12 @@ plan_initdb(
 		plan_step_begin_empty(plan);
 		plan_step_arg(plan, "rm -rf %s/" CREATE_UNFINISHED, quoted);
 		describe_owner_step(facts,
-		    "Remove what an interrupted gs_initdb has left", plan);
+		    _("Remove what an interrupted gs_initdb has left"), plan);
 	}
 	snprintf(unfinished, sizeof(unfinished), "%s/" CREATE_UNFINISHED,
 	    facts->adopt.instance.datadir);
 	plan_step_initdb(plan, unfinished, facts->owner);
-	describe_owner_step(facts, "A new database, on this node", plan);
+	describe_owner_step(facts, _("A new database, on this node"), plan);
 	/*
 	 * An administrator who types the plan's commands by hand may continue
 	 * after a failed gs_initdb, so this step checks that gs_initdb has
@@ -268,5 +269,5 @@ decide_directory_plan(const struct create_facts *facts, struct plan *plan)
 	    " -mindepth 1 -maxdepth 1 -exec mv -t . {} + && rmdir " CREATE_FINISHED
 	    " && sync -f .",
 	    quoted);
-	describe_owner_step(facts, "Its files move into place", plan);
+	describe_owner_step(facts, _("Its files move into place"), plan);
 }

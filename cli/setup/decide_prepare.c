@@ -41,12 +41,12 @@ plan_boot(bool is_blacklisted, struct plan *plan)
 	plan_step_begin_empty(plan);
 	plan_step_last(plan)->is_shell = true;
 	if (!is_blacklisted) {
-		plan_step_last(plan)->why = "Load softdog at every boot";
+		plan_step_last(plan)->why = _("Load softdog at every boot");
 		plan_step_arg(plan, LIST("softdog"));
 		return;
 	}
-	plan_step_last(plan)->why =
-	    "Load softdog at every boot, under another name because it is blacklisted";
+	plan_step_last(plan)->why = _(
+	    "Load softdog at every boot, under another name because it is blacklisted");
 	plan_step_arg(plan,
 	    "mkdir -p /etc/modprobe.d && echo 'install " HOST_WATCHDOG_ALIAS
 	    " /sbin/modprobe softdog' >/etc/modprobe.d/gaussha.conf && " LIST(
@@ -64,8 +64,8 @@ decide_softdog(
 		plan_step_begin(plan, "modprobe softdog");
 		plan_step_last(plan)->why =
 		    host->survey.n == 0
-			? "A watchdog, since the hardware has none"
-			: "A watchdog, since the hardware's is unsuitable or in use";
+			? _("A watchdog, since the hardware has none")
+			: _("A watchdog, since the hardware's is unsuitable or in use");
 	} else if (verdict.kind != HOST_WATCHDOG_SOFTDOG) {
 		return;
 	}
@@ -175,12 +175,12 @@ plan_firewall(
 		plan_service_rules(plan);
 	if (plan->nsteps > first || facts->lacks_reload) {
 		plan_step_begin(plan, "firewall-cmd --reload");
-		plan->steps[first].why =
-		    "Let the nodes and the clients through the firewall; only the nodes reach the replication ports";
+		plan->steps[first].why = _(
+		    "Let the nodes and the clients through the firewall; only the nodes reach the replication ports");
 	}
 	if (is_wide && !facts->has_order)
 		begin_step(plan,
-		    "When the cluster runs, the keeper closes pcsd and Corosync to all but the nodes",
+		    _("When the cluster runs, the keeper closes pcsd and Corosync to all but the nodes"),
 		    "install -D -m 600 /dev/null " FIREWALLD_ORDER_FILE);
 }
 
@@ -188,8 +188,8 @@ static void
 plan_ipc(struct plan *plan)
 {
 	begin_step(plan,
-	    "Keep systemd from removing the database's semaphores when its "
-	    "owner logs out",
+	    _("Keep systemd from removing the database's semaphores when its "
+	      "owner logs out"),
 	    "");
 	plan_step_arg(plan, "mkdir -p /etc/systemd/logind.conf.d && "
 			    "printf '[Login]\\nRemoveIPC=no\\n' "
@@ -254,8 +254,8 @@ plan_programs(const struct prepare_facts *facts,
 	}
 	add_shell(plan,
 	    facts->gausshome[0] == '\0'
-		? "Its programs start"
-		: "Its programs start; the previous files are kept as bin.~1~ and so on",
+		? _("Its programs start")
+		: _("Its programs start; the previous files are kept as bin.~1~ and so on"),
 	    facts->owner);
 	plan_step_arg(plan, "mv --backup=numbered " NEW "/* " PREPARE_GAUSSHOME
 			    " && sync -f " NEW " && rmdir " NEW);
@@ -265,7 +265,7 @@ plan_programs(const struct prepare_facts *facts,
 static void
 plan_profile(const struct prepare_facts *facts, struct plan *plan)
 {
-	add_shell(plan, "Its owner's login shell finds it", facts->owner);
+	add_shell(plan, _("Its owner's login shell finds it"), facts->owner);
 	/* bash reads ~/.profile only if ~/.bash_profile does not exist. */
 	plan_step_arg(plan,
 	    "printf '%%s\\n' 'export GAUSSHOME=" PREPARE_GAUSSHOME
@@ -278,7 +278,7 @@ static void
 plan_status_group(const struct prepare_facts *facts, struct plan *plan)
 {
 	begin_step(plan,
-	    "From its next login, the database's owner may run gaussha status, history and metrics",
+	    _("From its next login, the database's owner may run gaussha status, history and metrics"),
 	    "gpasswd -a");
 	plan_step_arg(plan, "%s", facts->owner);
 	plan_step_arg(plan, ACCOUNT_STATUS_GROUP);
@@ -315,7 +315,7 @@ plan_database(const struct prepare_facts *facts,
 	if (!facts->is_owner_sure)
 		return 0;
 	if (installs && !facts->has_owner) {
-		begin_step(plan, "The user who runs openGauss",
+		begin_step(plan, _("The user who runs openGauss"),
 		    "useradd -m -s /bin/bash");
 		plan_step_arg(plan, "%s", facts->owner);
 	}
@@ -329,7 +329,7 @@ plan_database(const struct prepare_facts *facts,
 	if (facts->has_directory || !has_owner)
 		return nunpacking;
 	begin_step(
-	    plan, "The directory above the data", "install -d -m 700 -o");
+	    plan, _("The directory above the data"), "install -d -m 700 -o");
 	plan_step_arg(plan, "%s", facts->owner);
 	plan_step_arg(plan, PREPARE_DIRECTORY);
 	return nunpacking;
@@ -342,7 +342,8 @@ decide_prepare_plan(const struct prepare_facts *facts,
 	unsigned nunpacking;
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
-	plan_service(&facts->clock, "The clocks of the nodes agree", ret_plan);
+	plan_service(
+	    &facts->clock, _("The clocks of the nodes agree"), ret_plan);
 	if (facts->has_firewall && !facts->is_narrowed)
 		plan_firewall(facts, options->port, ret_plan);
 	/* If RemoveIPC is set nowhere, systemd removes the semaphores by
@@ -351,7 +352,7 @@ decide_prepare_plan(const struct prepare_facts *facts,
 		plan_ipc(ret_plan);
 	if (facts->forbids_listening) {
 		add_shell(ret_plan,
-		    "A standby may listen on the virtual IP before its node has it",
+		    _("A standby may listen on the virtual IP before its node has it"),
 		    NULL);
 		plan_step_arg(ret_plan, "%s", LISTENING_ALLOW);
 	}
@@ -359,23 +360,23 @@ decide_prepare_plan(const struct prepare_facts *facts,
 	if (facts->pcsd.name != NULL &&
 	    (options->sets_password || !facts->has_password)) {
 		begin_step(ret_plan,
-		    "hacluster's password, by which the nodes know each other: "
-		    "the same on all of them",
+		    _("hacluster's password, by which the nodes know each other: "
+		      "the same on all of them"),
 		    "chpasswd");
 		plan_step_last(ret_plan)->takes_password = true;
 	}
 	if (facts->has_example && facts->pcsd.name != NULL)
 		begin_step(ret_plan,
-		    "Remove the example cluster of Debian's package, which has no other node",
+		    _("Remove the example cluster of Debian's package, which has no other node"),
 		    "pcs cluster destroy");
 	if (facts->has_former_records) {
 		begin_step(ret_plan,
-		    "The keeper sets the records of this server's former cluster aside",
+		    _("The keeper sets the records of this server's former cluster aside"),
 		    "touch " OWN_DIRECTORY_STATE "/" OWN_FILE_VOID);
 		plan_step_begin(ret_plan, "systemctl restart gausshad");
 	}
 	plan_service(&facts->pcsd,
-	    "Start pcsd, by which the nodes configure each other", ret_plan);
+	    _("Start pcsd, by which the nodes configure each other"), ret_plan);
 	nunpacking = plan_database(facts, options, ret_plan);
 	decide_softdog(&facts->watchdog, facts->has_cluster, ret_plan);
 	return nunpacking;
@@ -467,8 +468,8 @@ decide_prepare(const struct prepare_facts *facts,
 					"packages", "pcs is not installed"),
 		    "%s install pcs%s", install,
 		    facts->is_debian ? ""
-				     : "   # on RHEL, from the repository "
-				       "HighAvailability");
+				     : _("   # on RHEL, from the repository "
+					 "HighAvailability"));
 	if (!facts->programs[PROGRAM_PACEMAKER].is_there)
 		findings_set_remedy(
 		    findings_add(ret_findings, SEVERITY_FAULT, "packages",
@@ -500,8 +501,9 @@ decide_prepare_next(
 {
 	if (!facts->has_programs && facts->gausshome[0] == '\0' &&
 	    options->path[0] == '\0')
-		return "This server still needs openGauss: install it, then run \"gaussha prepare\" again.";
+		return _(
+		    "This server still needs openGauss: install it, then run \"gaussha prepare\" again.");
 	return facts->has_cluster
-		   ? "This server is ready, and belongs to a cluster: \"gaussha check\" says whether all is well."
-		   : "This server is ready: \"gaussha create\", on one of them, makes the cluster. To join an existing one, run \"gaussha add\" on one of its nodes.";
+		   ? _("This server is ready, and belongs to a cluster: \"gaussha check\" says whether all is well.")
+		   : _("This server is ready: \"gaussha create\", on one of them, makes the cluster. To join an existing one, run \"gaussha add\" on one of its nodes.");
 }

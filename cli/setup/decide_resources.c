@@ -193,7 +193,7 @@ plan_watchdog(const struct adopt_facts *facts, struct plan *plan)
 		return;
 	plan_step_begin(plan, "modprobe softdog");
 	plan_step_last(plan)->why =
-	    "A watchdog, since this node has none that works";
+	    _("A watchdog, since this node has none that works");
 }
 
 /* Plans the cluster properties and the fence device, unless the administrator
@@ -372,7 +372,7 @@ plan_standbys(const struct adopt_facts *facts,
 	}
 	plan_step_begin(plan, "pcs resource meta %s clone-max=", clone);
 	plan_step_last(plan)->why =
-	    "The other nodes copy the database from the primary";
+	    _("The other nodes copy the database from the primary");
 	plan_step_last(plan)->await = PLAN_AWAIT_STANDBYS;
 }
 
@@ -403,7 +403,7 @@ plan_slot_log(const char *name, struct plan *plan)
 	plan_step_begin(
 	    plan, "gaussha set enable_slot_log=on --db %s --apply --yes", name);
 	plan_step_last(plan)->why =
-	    "Logical replication slots survive a failover";
+	    _("Logical replication slots survive a failover");
 }
 
 void

@@ -120,71 +120,74 @@ are_ips(const char *value)
 static const struct {
 	const char *section, *name, *action;
 } rows[] = {
-	{ "config", "db_port", "port of the resource db" },
+	{ "config", "db_port", N_("port of the resource db") },
 	{ "config", "db_user",
-	    "not needed: the owner of the data directory is the user" },
-	{ "config", "db_datadir", "datadir of the resource db" },
+	    N_("not needed: the owner of the data directory is the user") },
+	{ "config", "db_datadir", N_("datadir of the resource db") },
 	{ "config", "primary_info",
-	    "not needed: the keepers' record is on the disk of every node" },
+	    N_("not needed: the keepers' record is on the disk of every node") },
 	{ "config", "standby_info",
-	    "not needed: the keepers' record is on the disk of every node" },
+	    N_("not needed: the keepers' record is on the disk of every node") },
 	{ "config", "meta_file_type",
-	    "not needed: the keepers' record is on the disk of every node" },
+	    N_("not needed: the keepers' record is on the disk of every node") },
 	{ "config", "lite_mode",
-	    "mode of the resource db; without it the keeper chooses the synchronous standbys and writes synchronous_standby_names, and one of two nodes continues alone: sync_least=0" },
+	    N_("mode of the resource db; without it the keeper chooses the synchronous standbys and writes synchronous_standby_names, and one of two nodes continues alone: sync_least=0") },
 	{ "config", "agent_port",
-	    "not needed: nodes communicate through corosync, on its own ports" },
+	    N_("not needed: nodes communicate through corosync, on its own ports") },
 	{ "config", "http_req_timeout",
-	    "not needed: corosync sees a lost node by its token" },
+	    N_("not needed: corosync sees a lost node by its token") },
 	{ "config", "heartbeat_interval",
-	    "not needed: corosync sees a lost node by its token, and the keeper sees a dead process at once" },
+	    N_("not needed: corosync sees a lost node by its token, and the keeper sees a dead process at once") },
 	{ "config", "primary_lost_timeout",
-	    "the cluster's tolerance: gaussha tolerate" },
+	    N_("the cluster's tolerance: gaussha tolerate") },
 	{ "config", "primary_lonely_timeout",
-	    "replaced by the lease, which follows from the tolerance" },
+	    N_("replaced by the lease, which follows from the tolerance") },
 	{ "config", "double_primary_timeout",
-	    "double_primary_timeout of the resource db, unless it is 10, the default of both; two primaries cannot both acknowledge" },
+	    N_("double_primary_timeout of the resource db, unless it is 10, the default of both; two primaries cannot both acknowledge") },
 	{ "config", "taskset",
-	    "not taken over: CPUs are bound by systemd, CPUAffinity= of pacemaker.service" },
-	{ "config", "logger_format", "not taken over: logs go to syslog" },
-	{ "config", "log_dir", "not taken over: logs go to syslog" },
-	{ "config", "log_max_size", "not taken over: logs go to syslog" },
-	{ "config", "log_backup_count", "not taken over: logs go to syslog" },
-	{ "config", "allow_ips", "not needed: there is no web service" },
+	    N_("not taken over: CPUs are bound by systemd, CPUAffinity= of pacemaker.service") },
+	{ "config", "logger_format", N_("not taken over: logs go to syslog") },
+	{ "config", "log_dir", N_("not taken over: logs go to syslog") },
+	{ "config", "log_max_size", N_("not taken over: logs go to syslog") },
+	{ "config", "log_backup_count",
+	    N_("not taken over: logs go to syslog") },
+	{ "config", "allow_ips", N_("not needed: there is no web service") },
 	{ "config", "handle_down_primary",
-	    "not taken over: a dead primary is always handled; gaussha pause prevents promotions" },
+	    N_("not taken over: a dead primary is always handled; gaussha pause prevents promotions") },
 	{ "config", "handle_down_standby",
-	    "not taken over: a dead standby is always started again; pcs resource unmanage prevents that" },
+	    N_("not taken over: a dead standby is always started again; pcs resource unmanage prevents that") },
 	{ "config", "primary_down_handle_method",
-	    "on_primary_failure of the resource db" },
+	    N_("on_primary_failure of the resource db") },
 	{ "config", "restart_strategy",
-	    "migration-threshold and failure-timeout of the resource db, and, if its primary is restarted, restart_limit and restart_window" },
+	    N_("migration-threshold and failure-timeout of the resource db, and, if its primary is restarted, restart_limit and restart_window") },
 	{ "config", "uce_error_detection",
-	    "uce_detection of the resource db, unless it is true, the default of both" },
+	    N_("uce_detection of the resource db, unless it is true, the default of both") },
 	{ "config", "uce_detect_max_lines",
-	    "not needed: the last 16 KB of the server's log are checked" },
+	    N_("not needed: the last 16 KB of the server's log are checked") },
 	{ "config", "debug_mode",
-	    "not taken over: PCMK_debug in /etc/sysconfig/pacemaker" },
+	    N_("not taken over: PCMK_debug in /etc/sysconfig/pacemaker") },
 	{ "meta", "ha_name",
-	    "the cluster's name, which identifies its events there" },
-	{ "meta", "host", "metadatabase of the resource db: host" },
-	{ "meta", "port", "metadatabase of the resource db: port" },
-	{ "meta", "db", "metadatabase of the resource db: dbname" },
-	{ "meta", "user", "metadatabase of the resource db: user" },
+	    N_("the cluster's name, which identifies its events there") },
+	{ "meta", "host", N_("metadatabase of the resource db: host") },
+	{ "meta", "port", N_("metadatabase of the resource db: port") },
+	{ "meta", "db", N_("metadatabase of the resource db: dbname") },
+	{ "meta", "user", N_("metadatabase of the resource db: user") },
 	{ "meta", "password",
-	    "to be written to .pgpass of the data directory's owner, on every node: any user may read a resource's parameters" },
+	    N_("to be written to .pgpass of the data directory's owner, on every node: any user may read a resource's parameters") },
 	{ "meta", "connect_timeout",
-	    "not needed: nothing waits for the metadatabase" },
-	{ "host", "ip", "the node's address in corosync, and its first link" },
+	    N_("not needed: nothing waits for the metadatabase") },
+	{ "host", "ip",
+	    N_("the node's address in corosync, and its first link") },
 	{ "host", "heartbeat_ips",
-	    "further links of corosync, as many as every host has, but at most two" },
-	{ "zone", "vip", "a resource ocf:gaussha:vip, on the primary's node" },
+	    N_("further links of corosync, as many as every host has, but at most two") },
+	{ "zone", "vip",
+	    N_("a resource ocf:gaussha:vip, on the primary's node") },
 	{ "zone", "hosts",
-	    "the node attribute zone, and zones of the resource db, to which the cities may be added; a VIP does not leave its zone" },
-	{ "zone", "ping_list", "gateways of the quorum device" },
-	{ "zone", "cascades", "cascades of the resource db" },
+	    N_("the node attribute zone, and zones of the resource db, to which the cities may be added; a VIP does not leave its zone") },
+	{ "zone", "ping_list", N_("gateways of the quorum device") },
+	{ "zone", "cascades", N_("cascades of the resource db") },
 	{ "zone", "arping",
-	    "not needed: the VIP agent announces the address itself" },
+	    N_("not needed: the VIP agent announces the address itself") },
 };
 
 /* The functions that validate those MogHA settings which the plan uses. */
@@ -193,19 +196,20 @@ static const struct {
 	bool (*fits)(const char *value);
 	const char *complaint;
 } checks[] = {
-	{ "config", "db_datadir", is_path, "is not an absolute path" },
-	{ "config", "db_port", is_port, "is no port" },
-	{ "config", "lite_mode", is_flag, "is neither on nor off" },
-	{ "config", "uce_error_detection", is_flag, "is neither on nor off" },
+	{ "config", "db_datadir", is_path, N_("is not an absolute path") },
+	{ "config", "db_port", is_port, N_("is no port") },
+	{ "config", "lite_mode", is_flag, N_("is neither on nor off") },
+	{ "config", "uce_error_detection", is_flag,
+	    N_("is neither on nor off") },
 	{ "config", "double_primary_timeout", is_seconds,
-	    "is no number of seconds up to 3600" },
+	    N_("is no number of seconds up to 3600") },
 	{ "config", "primary_down_handle_method", is_method,
-	    "is neither restart nor failover" },
+	    N_("is neither restart nor failover") },
 	{ "config", "restart_strategy", is_restart_limit,
-	    "is not times/minutes as in 10/3, up to 999/1440" },
-	{ "host", "ip", are_ips, "is not an address" },
-	{ "host", "heartbeat_ips", are_ips, "is not a list of addresses" },
-	{ "zone", "ping_list", are_ips, "is not a list of addresses" },
+	    N_("is not times/minutes as in 10/3, up to 999/1440") },
+	{ "host", "ip", are_ips, N_("is not an address") },
+	{ "host", "heartbeat_ips", are_ips, N_("is not a list of addresses") },
+	{ "zone", "ping_list", are_ips, N_("is not a list of addresses") },
 };
 
 /* Returns the number of a section such as [host3], or 0 for any other. */
@@ -240,7 +244,7 @@ find_action(const char *section, const char *name)
 {
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
 		if (is_row(rows[i].section, rows[i].name, section, name))
-			return rows[i].action;
+			return _(rows[i].action);
 	return NULL;
 }
 
@@ -255,7 +259,7 @@ import_mapping_of(const char *section, const char *name)
 {
 	const char *action = find_action(section, name);
 
-	return action == NULL ? "unknown, not taken over" : action;
+	return action == NULL ? _("unknown, not taken over") : action;
 }
 
 /*
@@ -270,7 +274,7 @@ complaint_about(
 
 	if (number_of(section, "host") > IMPORT_HOSTS_MAX ||
 	    number_of(section, "zone") > IMPORT_ZONES_MAX)
-		return "is of a host above [host9] or a zone above [zone3]";
+		return _("is of a host above [host9] or a zone above [zone3]");
 	/*
 	 * A host section without the setting "ip" is left out of the plan, so
 	 * its values are not checked.
@@ -284,7 +288,7 @@ complaint_about(
 		if (is_row(checks[i].section, checks[i].name, section,
 			entry->name) &&
 		    !checks[i].fits(entry->value))
-			return checks[i].complaint;
+			return _(checks[i].complaint);
 	return "";
 }
 

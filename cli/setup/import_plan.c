@@ -438,9 +438,9 @@ import_notes(const struct import_conversion *conversion)
 	note_settings(conversion);
 	note_defaults(conversion);
 	note_timeout(conversion, "primary_lost_timeout",
-	    "the tolerance is in " TOLERANCE_RANGE);
+	    _("the tolerance is in " TOLERANCE_RANGE));
 	note_timeout(conversion, "primary_lonely_timeout",
-	    "one tolerance replaces it and primary_lost_timeout");
+	    _("one tolerance replaces it and primary_lost_timeout"));
 }
 
 /*
@@ -517,8 +517,8 @@ plan_cluster(const struct import_conversion *conversion)
 	cluster_steps_set_up(name, nodes, conversion->nhosts,
 	    import_mapping_tolerance_s(conversion->conf),
 	    config(conversion, "primary_lost_timeout")[0] != '\0'
-		? "for primary_lost_timeout"
-		: "MogHA's default of primary_lost_timeout",
+		? _("for primary_lost_timeout")
+		: _("MogHA's default of primary_lost_timeout"),
 	    conversion->plan);
 	conversion->plan->nfirst = conversion->plan->nsteps;
 }

@@ -10,10 +10,10 @@ static const struct {
 	const char *value, *meaning;
 } choices[] = {
 	{ "owner",
-	    "they cannot connect by TCP, and their sessions end; choose it if no application runs on a node" },
+	    N_("they cannot connect by TCP, and their sessions end; choose it if no application runs on a node") },
 	{ "vip",
-	    "they connect by the virtual IP only, but there even as the superuser; their other TCP sessions end" },
-	{ "all", "no filter: they can log in as the database's superuser" },
+	    N_("they connect by the virtual IP only, but there even as the superuser; their other TCP sessions end") },
+	{ "all", N_("no filter: they can log in as the database's superuser") },
 };
 
 #define NCHOICES (sizeof(choices) / sizeof(choices[0]))
@@ -40,5 +40,5 @@ local_access_print(const struct plan *plan, FILE *out)
 	    value);
 	for (size_t i = 0; i < NCHOICES; i++)
 		fprintf(out, "#     %-6s %s\n", choices[i].value,
-		    language_translate(out, choices[i].meaning));
+		    _(choices[i].meaning));
 }

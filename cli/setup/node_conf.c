@@ -116,17 +116,17 @@ parse_entry(struct parser *parser, struct span line)
 	struct span name, value;
 
 	if (parser->section[0] == '\0')
-		return "it is not in a section";
+		return _("it is not in a section");
 	if (conf->n == NODE_CONF_MAX)
-		return "there are too many settings";
+		return _("there are too many settings");
 	if (!split_span(line, "=:", &name, &value) ||
 	    !copy_name(name, entry->name) || entry->name[0] == '\0' ||
 	    !copy_span(
 		without_quotes(value), entry->value, sizeof(entry->value)))
-		return "it is not a setting, or too long";
+		return _("it is not a setting, or too long");
 	strcpy(entry->section, parser->section);
 	if (node_conf_find(conf, parser->section, entry->name) != NULL)
-		return "it is already set";
+		return _("it is already set");
 	conf->n++;
 	return "";
 }
@@ -141,7 +141,8 @@ parse_line(struct parser *parser, struct span whole)
 	if (line.from == line.to)
 		return "";
 	if (parser->has_entry && indent > parser->indent)
-		return "it continues the previous line, or is indented: use a single line";
+		return _(
+		    "it continues the previous line, or is indented: use a single line");
 	parser->indent = indent;
 	rest = (struct span){ line.from + plain_text_char(line.from, &first),
 		line.to };
@@ -150,7 +151,7 @@ parse_line(struct parser *parser, struct span whole)
 		return parse_entry(parser, line);
 	if (!split_span(rest, "]", &name, &rest) ||
 	    !copy_name(name, parser->section))
-		return "the section's name does not end, or is too long";
+		return _("the section's name does not end, or is too long");
 	return "";
 }
 
@@ -180,7 +181,7 @@ node_conf_parse(const char *text, struct node_conf *ret_conf, struct why *why)
 
 		if (error[0] != '\0')
 			return why_fail(why, "line %u: %s", number,
-			    is_in_other_encoding(line) ? NODE_CONF_NOT_UTF8
+			    is_in_other_encoding(line) ? _(NODE_CONF_NOT_UTF8)
 						       : error);
 		if (ret_conf->n > before)
 			ret_conf->list[before].line = number;

@@ -49,7 +49,7 @@ prompt_password(
 		silent.c_lflag &= ~(tcflag_t)ECHO;
 		(void)tcsetattr(STDIN_FILENO, TCSAFLUSH, &silent);
 	}
-	fprintf(stderr, "%s ", language_translate(stderr, question));
+	fprintf(stderr, "%s ", _(question));
 	(void)fflush(stderr);
 	done = read_line(ret_password, why);
 	if (is_terminal)
@@ -86,7 +86,7 @@ choose_password(char ret_password[PASSWORD_MAX], struct why *why)
 	char again[PASSWORD_MAX];
 
 	for (unsigned i = 0; i < ATTEMPTS; i++) {
-		if (!prompt_password(CHOOSE, ret_password, why))
+		if (!prompt_password(_(CHOOSE), ret_password, why))
 			return false;
 		if (is_short(ret_password)) {
 			language_print(stderr,
@@ -100,7 +100,7 @@ choose_password(char ret_password[PASSWORD_MAX], struct why *why)
 			    PASSWORD_MAX - 1);
 			continue;
 		}
-		if (!prompt_password("Type it again:", again, why))
+		if (!prompt_password(_("Type it again:"), again, why))
 			return false;
 		if (strcmp(ret_password, again) == 0)
 			return true;
@@ -210,12 +210,12 @@ password_read(const char *file, enum password_use use,
 		done = password_read_file(file, ret_password, why);
 	else if (use == PASSWORD_EXISTING)
 		done = prompt_password(
-		    "Password of hacluster, as gaussha prepare has set it:",
+		    _("Password of hacluster, as gaussha prepare has set it:"),
 		    ret_password, why);
 	else if (isatty(STDIN_FILENO))
 		done = choose_password(ret_password, why);
 	else
-		done = prompt_password(CHOOSE, ret_password, why);
+		done = prompt_password(_(CHOOSE), ret_password, why);
 	if (!done)
 		return false;
 	if (is_exposed(file, &exposure)) {

@@ -5,6 +5,7 @@
 #include "cli/setup/pcsd.h"
 #include "fencing/tolerance.h"
 #include "lib/text.h"
+#include "lib/translate.h"
 
 struct peer_watchdog
 peer_watchdog_of(const struct host_watchdog_verdict *verdict)
@@ -61,7 +62,7 @@ decide_peer_watchdog(const char *node, const struct peer_watchdog *watchdog,
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, "watchdog",
 			"%s has no working watchdog: %.300s. Provide one there, or accept with --soft-lease that nothing stops a primary whose keeper hangs",
-			node[0] != '\0' ? node : "this node",
+			node[0] != '\0' ? node : _("this node"),
 			watchdog->why.text),
 		    "%s", watchdog->remedy);
 	else if (watchdog->why.text[0] != '\0')

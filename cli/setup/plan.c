@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lib/phrase.h"
 #include "lib/shell_words.h"
 #include "protocol/params.h"
 
@@ -68,7 +67,7 @@ plan_note(struct plan *plan, const char *format, ...)
 		return;
 	}
 	va_start(ap, format);
-	phrase_vset(plan->notes[plan->nnotes++].text, WHY_MAX, format, ap);
+	vsnprintf(plan->notes[plan->nnotes++].text, WHY_MAX, _(format), ap);
 	va_end(ap);
 }
 
@@ -175,7 +174,8 @@ plan_step_initdb(struct plan *plan, const char *datadir, const char *owner)
 		     "' >>%s/postgresql.conf",
 	    quoted, user, quoted);
 	plan_step_last(plan)->is_shell = true;
-	plan_step_last(plan)->awaited = "gs_initdb, which can take two minutes";
+	plan_step_last(plan)->awaited =
+	    _("gs_initdb, which can take two minutes");
 }
 
 /*

@@ -15,7 +15,6 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "gauss/programs/server_start.h"
-#include "lib/phrase.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -36,17 +35,17 @@ static const struct {
 	bool follows_node;
 	const char *begin, *end;
 } known_errors[] = {
-	{ "Unable to communicate with ", false, "pcsd does not answer on ",
-	    ": run gaussha prepare there" },
+	{ "Unable to communicate with ", false, N_("pcsd does not answer on "),
+	    N_(": run gaussha prepare there") },
 	{ ": Username and/or password is incorrect", true,
-	    "hacluster has another password on ",
-	    ": type that one, or change it there with passwd hacluster" },
+	    N_("hacluster has another password on "),
+	    N_(": type that one, or change it there with passwd hacluster") },
 	/* Debian's example cluster causes this error; see plan_host.h. */
 	{ " not known to pcs", true, "",
-	    " not known to pcs: run gaussha prepare on every node, then repeat this command" },
+	    N_(" not known to pcs: run gaussha prepare on every node, then repeat this command") },
 	{ ": The host seems to be in a cluster already", true,
-	    "a cluster exists already on ",
-	    ": to add a node to it, see doc/replace-node.md; gaussha prepare there removes Debian's example cluster; only if no database needs it, type pcs cluster destroy there" },
+	    N_("a cluster exists already on "),
+	    N_(": to add a node to it, see doc/replace-node.md; gaussha prepare there removes Debian's example cluster; only if no database needs it, type pcs cluster destroy there") },
 };
 
 /* Lines of pcs that only summarise its other errors. */
@@ -86,7 +85,7 @@ append_cause(char *causes, size_t size, const char *format, ...)
 	va_list args;
 
 	va_start(args, format);
-	phrase_vset(cause, sizeof(cause), format, args);
+	vsnprintf(cause, sizeof(cause), _(format), args);
 	va_end(args);
 	(void)text_append(
 	    causes, size, "%s%s", causes[0] == '\0' ? "" : "; ", cause);
@@ -140,8 +139,8 @@ plan_find_pcs_cause(const char *output, char *ret_causes, size_t size)
 	for (size_t k = 0; k < COUNT(known_errors); k++)
 		if (names[k][0] != '\0')
 			append_cause(ret_causes, size, "%s%s%s",
-			    known_errors[k].begin, names[k],
-			    known_errors[k].end);
+			    _(known_errors[k].begin), names[k],
+			    _(known_errors[k].end));
 	if (others[0] != '\0')
 		append_cause(ret_causes, size, "%s", others);
 	return ret_causes[0] != '\0';
@@ -204,7 +203,7 @@ poll_rules(void *context, struct why *why)
 static bool
 await_rules(const struct plan *plan, struct why *why)
 {
-	return driver_await("waiting for the packet filters of all nodes",
+	return driver_await(_("waiting for the packet filters of all nodes"),
 	    poll_rules, &plan, why);
 }
 
@@ -310,7 +309,7 @@ plan_last_act(unsigned action)
 void
 plan_ask(struct driver_question *question)
 {
-	TEXT_COPY(question->text, "Run these commands? Type yes:");
+	TEXT_COPY(question->text, _("Run these commands? Type yes:"));
 	question->unapplied = NULL;
 	question->keeps_facts = true;
 }

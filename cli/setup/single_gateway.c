@@ -15,7 +15,7 @@ add_step(struct plan *plan)
 {
 	plan_step_begin(plan, "gaussha quorum declare single --yes");
 	plan_step_last(plan)->why =
-	    "You declare that the gateway is a single device";
+	    _("You declare that the gateway is a single device");
 }
 
 bool
@@ -37,7 +37,7 @@ static bool
 prompt(void)
 {
 	bool is_single = summary_prompt(
-	    "Type single to declare that, or press Enter for the default:",
+	    _("Type single to declare that, or press Enter for the default:"),
 	    "single");
 
 	clearerr(stdin);

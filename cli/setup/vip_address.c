@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "lib/translate.h"
+
 /* Parses the prefix length after the '/'. Returns -1 if it is invalid. */
 static int
 prefix_of(const char *text, int most)
@@ -28,11 +30,11 @@ judge_ipv4(const unsigned char bytes[4], int bits)
 	uint32_t host = bits >= 31 ? 0 : UINT32_MAX >> bits;
 
 	if (bytes[0] == 0 || bytes[0] == 127 || bytes[0] >= 224)
-		return "is not an address that clients can reach";
+		return _("is not an address that clients can reach");
 	if (host != 0 && (address & host) == 0)
-		return "is the network itself";
+		return _("is the network itself");
 	if (host != 0 && (address & host) == host)
-		return "is the network's broadcast address";
+		return _("is the network's broadcast address");
 	return "";
 }
 
@@ -43,7 +45,7 @@ judge_ipv6(const unsigned char bytes[16])
 
 	return bytes[0] == 0xff || memcmp(bytes, loopback, 16) == 0 ||
 		       memcmp(bytes, none, 16) == 0
-		   ? "is not an address that clients can reach"
+		   ? _("is not an address that clients can reach")
 		   : "";
 }
 
@@ -56,7 +58,7 @@ vip_address_error(const char *text)
 	int most, bits;
 
 	if (n >= sizeof(address))
-		return "is not an address";
+		return _("is not an address");
 	memcpy(address, text, n);
 	address[n] = '\0';
 	most = inet_pton(AF_INET, address, bytes) == 1    ? 32
@@ -64,7 +66,7 @@ vip_address_error(const char *text)
 							  : 0;
 	bits = text[n] == '\0' ? most : prefix_of(text + n + 1, most);
 	if (most == 0 || bits < 0)
-		return "is not an address";
+		return _("is not an address");
 	return most == 32 ? judge_ipv4(bytes, bits) : judge_ipv6(bytes);
 }
 

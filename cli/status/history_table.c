@@ -20,13 +20,13 @@ enum history_column {
 };
 
 static const char *const headings[] = {
-	[COLUMN_WHEN] = "WHEN",
-	[COLUMN_FROM] = "FROM",
-	[COLUMN_TO] = "TO",
-	[COLUMN_TERM] = "TERM",
+	[COLUMN_WHEN] = N_("WHEN"),
+	[COLUMN_FROM] = N_("FROM"),
+	[COLUMN_TO] = N_("TO"),
+	[COLUMN_TERM] = N_("TERM"),
 	[COLUMN_LSN] = "LSN",
-	[COLUMN_TOOK] = "TOOK",
-	[COLUMN_CAUSE] = "CAUSE",
+	[COLUMN_TOOK] = N_("TOOK"),
+	[COLUMN_CAUSE] = N_("CAUSE"),
 };
 
 enum fencing_column {
@@ -39,11 +39,11 @@ enum fencing_column {
 };
 
 static const char *const fencing_headings[] = {
-	[FENCING_WHEN] = "WHEN",
-	[FENCING_TARGET] = "FENCED",
-	[FENCING_BY] = "BY",
-	[FENCING_DEVICE] = "DEVICE",
-	[FENCING_PROOF] = "PROOF",
+	[FENCING_WHEN] = N_("WHEN"),
+	[FENCING_TARGET] = N_("FENCED"),
+	[FENCING_BY] = N_("BY"),
+	[FENCING_DEVICE] = N_("DEVICE"),
+	[FENCING_PROOF] = N_("PROOF"),
 };
 
 static void
@@ -98,7 +98,8 @@ static void
 print_fallbacks(const struct history_fallback *fallback, FILE *out)
 {
 	enum { WHEN, NODE, SETTINGS, COUNT };
-	static const char *const titles[] = { "WHEN", "NODE", "SETTINGS" };
+	static const char *const titles[] = { N_("WHEN"), N_("NODE"),
+		N_("SETTINGS") };
 	static struct table table;
 
 	if (fallback == NULL)
@@ -118,11 +119,11 @@ print_fallbacks(const struct history_fallback *fallback, FILE *out)
 /* The proof is the keeper's text.  For a Chinese terminal, the proof of
  * Pacemaker's fencings is formatted again, and any other is quoted. */
 static void
-put_proof(struct table *table, const char *proof, FILE *out)
+put_proof(struct table *table, const char *proof)
 {
 	char client[64], origin[64];
 
-	if (!language_is_chinese(out) || proof[0] == '\0')
+	if (!language_is_chinese() || proof[0] == '\0')
 		table_set(table, FENCING_PROOF, "%s", proof);
 	else if (sscanf(proof,
 		     "reported by Pacemaker, requested by %63s on %63s", client,
@@ -136,15 +137,14 @@ put_proof(struct table *table, const char *proof, FILE *out)
 }
 
 static void
-put_fencing(
-    struct table *table, const struct history_fencing *fencing, FILE *out)
+put_fencing(struct table *table, const struct history_fencing *fencing)
 {
 	table_row(table);
 	put_when(table, FENCING_WHEN, (time_t)fencing->when);
 	table_set(table, FENCING_TARGET, "%s", fencing->target);
 	table_set(table, FENCING_BY, "%s", fencing->by);
 	table_set(table, FENCING_DEVICE, "%s", fencing->device);
-	put_proof(table, fencing->proof, out);
+	put_proof(table, fencing->proof);
 }
 
 /* Prints the table of fencings, or nothing if no node was fenced. */
@@ -158,7 +158,7 @@ print_fencings(const struct history_fencing *fencing, FILE *out)
 	language_print(out, "\nfencings:\n");
 	table_begin(&table, fencing_headings, FENCINGS_COUNT);
 	for (; fencing != NULL; fencing = fencing->next)
-		put_fencing(&table, fencing, out);
+		put_fencing(&table, fencing);
 	table_print(&table, out);
 }
 

@@ -13,7 +13,6 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/table.h"
 #include "gauss/lsn.h"
-#include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"
 #include "protocol/findings.h"
@@ -37,18 +36,18 @@ enum status_column {
 };
 
 static const char *const headings[] = {
-	[COLUMN_NODE] = "NODE",
-	[COLUMN_ZONE] = "ZONE",
-	[COLUMN_KEEPER] = "KEEPER",
-	[COLUMN_ROLE] = "ROLE",
-	[COLUMN_STATE] = "STATE",
-	[COLUMN_TERM] = "TERM",
+	[COLUMN_NODE] = N_("NODE"),
+	[COLUMN_ZONE] = N_("ZONE"),
+	[COLUMN_KEEPER] = N_("KEEPER"),
+	[COLUMN_ROLE] = N_("ROLE"),
+	[COLUMN_STATE] = N_("STATE"),
+	[COLUMN_TERM] = N_("TERM"),
 	[COLUMN_LSN] = "LSN",
-	[COLUMN_LAG] = "LAG",
-	[COLUMN_SYNC] = "SYNC",
-	[COLUMN_LEASE] = "LEASE",
-	[COLUMN_GATEWAY] = "GATEWAY",
-	[COLUMN_VERSION] = "VERSION",
+	[COLUMN_LAG] = N_("LAG"),
+	[COLUMN_SYNC] = N_("SYNC"),
+	[COLUMN_LEASE] = N_("LEASE"),
+	[COLUMN_GATEWAY] = N_("GATEWAY"),
+	[COLUMN_VERSION] = N_("VERSION"),
 };
 
 /* The column STATE comes last, because its length varies most. */
@@ -72,8 +71,8 @@ static void
 put_server_state(
     struct table *table, const struct status_node *node, bool is_terminal)
 {
-	const char *detached =
-	    is_terminal ? ", waits for a new primary" : ", cut off by GaussHA";
+	const char *detached = is_terminal ? _(", waits for a new primary")
+					   : _(", cut off by GaussHA");
 	const char *state = node->db_state;
 	const char *detail = node->detail;
 	int64_t percent = node->percent;
@@ -196,7 +195,7 @@ put_node(struct table *table, const struct status_node *primary,
 	 * primary.
 	 */
 	if (node->leased && strcmp(node->role, "Standby") != 0)
-		table_set(table, COLUMN_LEASE, "held (%s)", node->guard);
+		table_set(table, COLUMN_LEASE, "held (%s)", _(node->guard));
 	put_database(table, primary, node);
 }
 
@@ -334,7 +333,7 @@ put_nodes(struct table *table, const struct status_database *database,
 			 is_unmanaged(database))
 			table_set(table, COLUMN_STATE, "%s",
 			    is_stopped(database, options) ? "stopped"
-							  : "not managed");
+							  : _("not managed"));
 		else if (status_lookup_is_online(node))
 			put_state(table, node, options->is_terminal);
 		if (is_mixed)
@@ -369,29 +368,29 @@ write_heading(const struct status_database *database,
 	char buf[32];
 
 	if (is_stopped(database, options)) {
-		phrase_set(line, size, "%s: stopped on purpose, on all nodes",
+		snprintf(line, size, _("%s: stopped on purpose, on all nodes"),
 		    database->name);
 		return;
 	}
 	if (is_unmanaged(database)) {
-		phrase_set(line, size, "%s: not managed by the cluster",
+		snprintf(line, size, _("%s: not managed by the cluster"),
 		    database->name);
 		return;
 	}
-	phrase_set(line, size, "%s: %s%s, term %" PRId64, database->name,
-	    primary != NULL                          ? "primary "
-	    : status_lookup_follows_region(database) ? "read-only region"
-						     : "no primary",
+	snprintf(line, size, _("%s: %s%s, term %" PRId64), database->name,
+	    primary != NULL                          ? _("primary ")
+	    : status_lookup_follows_region(database) ? _("read-only region")
+						     : _("no primary"),
 	    primary == NULL ? "" : status_lookup_name(primary, buf),
 	    record->term);
 	if (record->held)
-		text_append(line, size, ", promotions are paused");
+		text_append(line, size, _(", promotions are paused"));
 	if (record->spent)
 		text_append(line, size,
-		    ", has failed over and waits for gaussha rearm");
+		    _(", has failed over and waits for gaussha rearm"));
 	if (wait[0] != '\0')
 		text_append(line, size, ", %s",
-		    language_is_chinese(stdout) ? "commits wait" : wait);
+		    language_is_chinese() ? _("commits wait") : wait);
 }
 
 /*
@@ -489,10 +488,10 @@ id_on_terminal(const struct status_database *database, enum finding_id id,
  * finding. A Chinese heading does not say why commits wait.
  */
 static bool
-has_own_line(const struct finding_kind *kind, FILE *out)
+has_own_line(const struct finding_kind *kind)
 {
 	return (kind == finding_kind(FINDING_WRITES_WAIT) &&
-		   !language_is_chinese(out)) ||
+		   !language_is_chinese()) ||
 	       kind == finding_kind(FINDING_NO_PRIMARY) ||
 	       kind == finding_kind(FINDING_FAILOVER_UNSAFE);
 }
@@ -506,12 +505,12 @@ print_finding(const struct status_finding *finding, bool has_id, FILE *out)
 {
 	const struct finding_kind *kind = finding_kind_named(finding->id);
 	const struct finding_row *substitute = finding_pages_substitute(
-	    finding->id, finding->node, finding->sentence, out);
+	    finding->id, finding->node, finding->sentence);
 	bool has_remedy = finding->remedy[0] != '\0' &&
 			  (kind == NULL || (kind->places & IN_REMARKS) != 0);
 	char line[WHY_MAX + REMEDY_MAX + 2];
 
-	if (finding->accepted || has_own_line(kind, out))
+	if (finding->accepted || has_own_line(kind))
 		return;
 	snprintf(line, sizeof(line), "%s%s%s", finding->sentence,
 	    has_remedy ? "; " : "", has_remedy ? finding->remedy : "");
@@ -594,12 +593,13 @@ static void
 describe_region_lag(const struct status_region *region, char *text, size_t size)
 {
 	if (!region->has.lag_ms)
-		snprintf(text, size, ", lag unknown");
+		snprintf(text, size, _(", lag unknown"));
 	else
-		phrase_set(text, size,
-		    ", lag %" PRId64 " s and %s%" PRId64 " bytes",
+		snprintf(text, size,
+		    _(", lag %" PRId64 " s and %s%" PRId64 " bytes"),
 		    region->lag_ms / 1000,
-		    region->other_answers || region->leads ? "" : "at least ",
+		    region->other_answers || region->leads ? ""
+							   : _("at least "),
 		    region->lag_bytes);
 }
 
@@ -616,13 +616,13 @@ describe_region(const struct status_side *of, const char *which,
 		    line, "%s region %s: does not answer%s", which, name, lag);
 	else if (strcmp(stance, "leads") == 0)
 		why_set(line, "%s region %s: leads, %s%s", which, name,
-		    head[0] == '\0' ? "no primary" : "primary ", head);
+		    head[0] == '\0' ? _("no primary") : _("primary "), head);
 	else
 		why_set(line,
 		    "%s region %s: %s, %s%s, %" PRId64 " of %" PRId64
 		    " nodes stream%s",
-		    which, name, stance,
-		    head[0] == '\0' ? "no leader" : "leader ", head,
+		    which, name, _(stance),
+		    head[0] == '\0' ? _("no leader") : _("leader "), head,
 		    of->streaming, of->nodes, lag);
 }
 
@@ -642,9 +642,9 @@ describe_regions(const struct status_region *region, struct why ret_lines[2])
 	char lag[96];
 
 	describe_region_lag(region, lag, sizeof(lag));
-	describe_region(&own, "this", leads ? "" : lag, &ret_lines[0]);
+	describe_region(&own, _("this"), leads ? "" : lag, &ret_lines[0]);
 	describe_region(
-	    &region->other, "other", leads ? lag : "", &ret_lines[1]);
+	    &region->other, _("other"), leads ? lag : "", &ret_lines[1]);
 }
 
 static void
@@ -694,12 +694,18 @@ print_forecast(const struct status_database *database, bool is_changed,
     const struct status_options *options, FILE *out)
 {
 	const char *id = id_on_terminal(database, FINDING_NO_PRIMARY, options);
-	struct why forecast, known;
+	struct why forecast, english, known;
 
 	write_forecast(database, options->is_terminal, &forecast);
-	if (language_is_chinese(out) && database->outlook.has.safe) {
+	if (language_is_chinese() && database->outlook.has.safe) {
+		const locale_t paused = translate_pause();
+
+		describe_forecast(database, &english);
+		translate_resume(paused);
 		describe_forecast(database, &known);
-		if (strcmp(known.text, forecast.text) != 0)
+		if (strcmp(english.text, forecast.text) == 0)
+			forecast = known;
+		else
 			why_set(&forecast, "%s; in its own words: \"%s\"",
 			    known.text, forecast.text);
 	}

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/terminal/finding_pages.h"
 
+#include <glib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -9,7 +10,6 @@
 #include "protocol/findings.h"
 
 #define CHINESE_FULL_STOP "\xe3\x80\x82"
-#define SENTENCE_MAX      512
 
 static const struct finding_row *
 find(const struct finding_row *row, const char *id)
@@ -20,21 +20,44 @@ find(const struct finding_row *row, const char *id)
 	return NULL;
 }
 
+/* Returns a copy of a text in UTF-8 in the user's character set. */
+static char *
+convert(const char *text)
+{
+	const char *charset;
+
+	(void)g_get_charset(&charset);
+	return g_convert_with_fallback(
+	    text, -1, charset, "UTF-8", "?", NULL, NULL, NULL);
+}
+
+/* Returns the row in the user's language and character set, valid until the
+ * next call, or NULL. */
+static const struct finding_row *
+find_translated(const char *id)
+{
+	static struct finding_row converted;
+	const struct finding_row *row = find(finding_rows_chinese, id);
+
+	if (row == NULL || !language_is_chinese())
+		return find(finding_rows_english, id);
+	g_free((char *)converted.meaning);
+	g_free((char *)converted.remedy);
+	converted = (struct finding_row){ row->id, convert(row->meaning),
+		convert(row->remedy) };
+	return &converted;
+}
+
 bool
 finding_pages_print(const char *id, FILE *out)
 {
 	const struct finding_kind *kind = finding_kind_named(id);
-	const struct finding_row *row = find(finding_rows_english, id);
-	const struct finding_row *chinese = find(finding_rows_chinese, id);
+	const struct finding_row *row = find_translated(id);
 
 	if (kind == NULL || row == NULL)
 		return false;
-	if (chinese != NULL) {
-		language_learn(row->meaning, chinese->meaning);
-		language_learn(row->remedy, chinese->remedy);
-	}
-	fprintf(out, "%s (%s)\n\n", id,
-	    language_translate(out, findings_severity(kind->severity)));
+	fprintf(
+	    out, _("%s (%s)\n\n"), id, _(findings_severity(kind->severity)));
 	output_line(out, row->meaning);
 	if (row->remedy[0] != '\0')
 		output_line_format(out, "What to do: %s", row->remedy);
@@ -44,37 +67,24 @@ finding_pages_print(const char *id, FILE *out)
 	return true;
 }
 
-static void
-copy_first_sentence(
-    const char *text, const char *stop, char ret_text[SENTENCE_MAX])
-{
-	const char *end = strstr(text, stop);
-
-	snprintf(ret_text, SENTENCE_MAX, "%.*s",
-	    (int)(end == NULL ? strlen(text) : (size_t)(end - text)), text);
-}
-
 const struct finding_row *
-finding_pages_substitute(
-    const char *id, const char *node, const char *sentence, FILE *out)
+finding_pages_substitute(const char *id, const char *node, const char *sentence)
 {
 	static struct why meaning;
 	static struct finding_row substitute;
-	const struct finding_row *row = find(finding_rows_english, id);
-	const struct finding_row *chinese = find(finding_rows_chinese, id);
-	char english[SENTENCE_MAX], first[SENTENCE_MAX];
+	const struct finding_row *row = find(finding_rows_chinese, id);
+	g_auto(GStrv) sentences = NULL;
+	g_autofree char *first = NULL;
 
-	if (row == NULL || chinese == NULL || !language_is_chinese(out) ||
-	    language_translate(out, sentence) != sentence)
+	if (row == NULL || !language_is_chinese() || !g_str_is_ascii(sentence))
 		return NULL;
-	copy_first_sentence(row->meaning, ". ", english);
-	copy_first_sentence(chinese->meaning, CHINESE_FULL_STOP, first);
-	language_learn(english, first);
-	language_learn(row->remedy, chinese->remedy);
-	why_set(&meaning, "%s", english);
+	sentences = g_strsplit(row->meaning, CHINESE_FULL_STOP, 2);
+	first = convert(sentences[0]);
+	why_set(&meaning, "%s", first);
 	if (node[0] != '\0')
 		why_prefix(&meaning, "%s", node);
-	substitute = (struct finding_row){ row->id, meaning.text, row->remedy };
+	substitute = (struct finding_row){ row->id, meaning.text,
+		find_translated(id)->remedy };
 	return &substitute;
 }
 

@@ -24,12 +24,12 @@ bool finding_pages_print(const char *id, FILE *out);
 
 /*
  * Returns a Chinese replacement for a finding's sentence and remedy, valid
- * until the next call. It is needed because the keeper and older GaussHA
- * versions write only English. Returns NULL if the stream "out" does not show
- * Chinese, or if the sentence has a translation of its own.
+ * until the next call. It is needed because the keeper, and nodes without the
+ * locale, write only English. Returns NULL if the command does not write
+ * Chinese, or if the sentence is translated already.
  */
 const struct finding_row *finding_pages_substitute(
-    const char *id, const char *node, const char *sentence, FILE *out);
+    const char *id, const char *node, const char *sentence);
 
 /*
  * Returns true if the ids of findings are printed, which is only on a terminal.

@@ -16,10 +16,10 @@
 #define FAR 3u
 
 static const char *const headings[PURPOSES_COUNT] = {
-	[PURPOSE_SET_UP] = "Set up a cluster:",
-	[PURPOSE_INSPECT] = "Look at it:",
-	[PURPOSE_OPERATE] = "Operate it:",
-	[PURPOSE_EMERGENCY] = "In an emergency:",
+	[PURPOSE_SET_UP] = N_("Set up a cluster:"),
+	[PURPOSE_INSPECT] = N_("Look at it:"),
+	[PURPOSE_OPERATE] = N_("Operate it:"),
+	[PURPOSE_EMERGENCY] = N_("In an emergency:"),
 };
 
 /* A description is the last column of its line, so the width of its
@@ -27,7 +27,7 @@ static const char *const headings[PURPOSES_COUNT] = {
 static void
 put_line(FILE *out, const char *english)
 {
-	fprintf(out, "%s\n", language_translate(out, english));
+	fprintf(out, "%s\n", _(english));
 }
 
 static void
@@ -77,9 +77,9 @@ help_all(FILE *out, const struct subcommand *subcommands, size_t n)
 		fputc('\n', out);
 	}
 	put_line(out,
-	    "\"gaussha help COMMAND\" shows its options; gaussha(1) describes everything.");
-	put_line(
-	    out, "\"gaussha help ID\" explains a finding of status or check.");
+	    _("\"gaussha help COMMAND\" shows its options; gaussha(1) describes everything."));
+	put_line(out,
+	    _("\"gaussha help ID\" explains a finding of status or check."));
 }
 
 static bool

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/terminal/output.h"
 
+#include <glib.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/terminal/language.h"
-#include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -57,7 +57,7 @@ void
 output_text(FILE *out, const char *text, enum color color, bool is_changed)
 {
 	output_begin_color(out, color, is_changed);
-	put(out, language_translate(out, text));
+	put(out, _(text));
 	output_end_color(out, color, is_changed);
 }
 
@@ -70,11 +70,11 @@ output_line(FILE *out, const char *sentence)
 void
 output_line_format(FILE *out, const char *format, ...)
 {
-	static char line[16384];
+	g_autofree char *line = NULL;
 	va_list ap;
 
 	va_start(ap, format);
-	phrase_vset(line, sizeof(line), format, ap);
+	line = g_strdup_vprintf(_(format), ap);
 	va_end(ap);
 	output_line(out, line);
 }

@@ -15,7 +15,6 @@
 
 #include "cli/terminal/language.h"
 #include "lib/moment.h"
-#include "lib/phrase.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -245,7 +244,7 @@ progress_init(void)
 static void
 set_text(struct progress_wait *wait, const char *text)
 {
-	TEXT_COPY(wait->text, language_translate(stderr, text));
+	TEXT_COPY(wait->text, _(text));
 	for (char *at = wait->text; *at != '\0'; at++)
 		memset(at, '?', text_control_length(at));
 }
@@ -257,7 +256,7 @@ begin(bool is_logged, const char *format, va_list ap)
 		.begun = moment_now() };
 	char text[WHY_MAX];
 
-	phrase_vset(text, sizeof(text), format, ap);
+	vsnprintf(text, sizeof(text), _(format), ap);
 	set_text(&wait, text);
 	wait.next_log = moment_after(wait.begun, LOGGED_MS);
 	if (is_watched || is_logged)

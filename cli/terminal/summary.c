@@ -9,7 +9,6 @@
 #include "cli/arguments.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
-#include "lib/phrase.h"
 
 void
 summary_add(struct summary *summary, const char *label, const char *format, ...)
@@ -20,8 +19,8 @@ summary_add(struct summary *summary, const char *label, const char *format, ...)
 		return;
 	summary->lines[summary->nlines].label = label;
 	va_start(ap, format);
-	phrase_vset(
-	    summary->lines[summary->nlines++].text, WHY_MAX, format, ap);
+	vsnprintf(
+	    summary->lines[summary->nlines++].text, WHY_MAX, _(format), ap);
 	va_end(ap);
 }
 
@@ -31,16 +30,14 @@ summary_print(const struct summary *summary, FILE *out)
 	int width = 0;
 
 	for (unsigned i = 0; i < summary->nlines; i++)
-		width =
-		    MAX(width, language_width(out, summary->lines[i].label));
+		width = MAX(width, language_width(summary->lines[i].label));
 	fputc('\n', out);
 	for (unsigned i = 0; i < summary->nlines; i++) {
 		const char *label = summary->lines[i].label;
-		const char *text =
-		    language_translate(out, summary->lines[i].text);
+		const char *text = _(summary->lines[i].text);
 
-		fprintf(out, "  %s:%*s", language_translate(out, label),
-		    width - language_width(out, label) + 1, "");
+		fprintf(out, "  %s:%*s", _(label),
+		    width - language_width(label) + 1, "");
 		/* A list built by items_append() begins with a blank. */
 		output_line(out, text + strspn(text, " "));
 	}
@@ -62,7 +59,7 @@ summary_prompt(const char *question, const char *word)
 	char line[128], narrow;
 	const char *wide;
 
-	fprintf(stderr, "%s ", language_translate(stderr, question));
+	fprintf(stderr, "%s ", _(question));
 	(void)fflush(stderr);
 	if (fgets(line, sizeof(line), stdin) == NULL) {
 		fputc('\n', stderr);

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cli/terminal/language.h"
-#include "lib/phrase.h"
 #include "lib/text.h"
 
 void
@@ -32,8 +31,8 @@ table_set(struct table *table, size_t column, const char *format, ...)
 	if (table->nrows == 0 || column >= table->ncolumns)
 		return;
 	va_start(ap, format);
-	(void)phrase_vset(table->cells[table->nrows - 1][column].text,
-	    TABLE_CELL_MAX, format, ap);
+	(void)vsnprintf(table->cells[table->nrows - 1][column].text,
+	    TABLE_CELL_MAX, _(format), ap);
 	va_end(ap);
 }
 
@@ -72,25 +71,25 @@ table_mark_changes(
 }
 
 static size_t
-width_of(const char *text, FILE *out)
+width_of(const char *text)
 {
-	return (size_t)language_width(out, text);
+	return (size_t)language_width(text);
 }
 
 /* Returns the width of a column, or 0 if it is empty. */
 static size_t
-column_width(const struct table *table, size_t column, FILE *out)
+column_width(const struct table *table, size_t column)
 {
 	size_t widest = 0;
 
 	for (size_t row = 0; row < table->nrows; row++) {
-		size_t width = width_of(table->cells[row][column].text, out);
+		size_t width = width_of(table->cells[row][column].text);
 
 		widest = width > widest ? width : widest;
 	}
-	if (widest == 0 || width_of(table->heads[column], out) < widest)
+	if (widest == 0 || width_of(table->heads[column]) < widest)
 		return widest;
-	return width_of(table->heads[column], out);
+	return width_of(table->heads[column]);
 }
 
 /* Writes padding only when more text follows, so that no line ends with
@@ -115,7 +114,7 @@ print_row(const struct table_cell cells[], const struct table_layout *layout,
 			fprintf(out, "%*s", (int)padding, "");
 			output_text(
 			    out, cell->text, cell->color, cell->is_changed);
-			printed += padding + width_of(cell->text, out);
+			printed += padding + width_of(cell->text);
 		}
 		start += layout->widths[column] + 2;
 	}
@@ -130,7 +129,7 @@ table_print_steady(
 
 	for (size_t i = 0; i < table->ncolumns; i++) {
 		if (layout->widths[i] == 0)
-			layout->widths[i] = column_width(table, i, out);
+			layout->widths[i] = column_width(table, i);
 		if (layout->widths[i] < layout->reserved[i])
 			layout->widths[i] = layout->reserved[i];
 		TEXT_COPY(heads[i].text, table->heads[i]);

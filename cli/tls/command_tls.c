@@ -268,8 +268,9 @@ int
 command_tls(const struct arguments *arguments)
 {
 	static const struct driver_command command = { .name = "tls",
-		.needs_root = "this command changes all nodes: run it as root",
-		.advice = INTERRUPT_REPEAT,
+		.needs_root =
+		    N_("this command changes all nodes: run it as root"),
+		.advice = N_(INTERRUPT_REPEAT),
 		.observe = observe,
 		.decide = decide,
 		.describe = describe,

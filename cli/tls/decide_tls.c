@@ -120,7 +120,7 @@ plan_rules(const char *database, const char *rules, struct plan *plan)
 			plan_rule(database, rules, rules + at, rule, plan);
 	}
 	if (plan->nsteps > first)
-		plan->steps[first].why = "Clients log in only with TLS";
+		plan->steps[first].why = _("Clients log in only with TLS");
 }
 
 void
@@ -133,12 +133,12 @@ decide_tls_plan(const char *database, const struct tls_settings *settings,
 		    "gaussha set ssl=on ssl_cert_file=" TLS_SERVER_FILE
 		    " ssl_key_file=" TLS_SERVER_FILE " --db %s --apply --yes",
 		    database, database, database);
-		plan_step_last(ret_plan)->why = "The servers offer TLS";
+		plan_step_last(ret_plan)->why = _("The servers offer TLS");
 	}
 	if (settings->lacks_restart) {
 		plan_step_begin(ret_plan, "gaussha restart %s", database);
-		plan_step_last(ret_plan)->why =
-		    "Restart the standbys, and then the primary by a switchover";
+		plan_step_last(ret_plan)->why = _(
+		    "Restart the standbys, and then the primary by a switchover");
 	}
 	plan_rules(database, settings->rules, ret_plan);
 }
@@ -148,6 +148,6 @@ decide_tls_plan_renewal(const char *database, struct plan *plan)
 {
 	plan_step_begin(
 	    plan, "gaussha tls renew --db %s --apply --yes", database);
-	plan_step_last(plan)->why =
-	    "All nodes get a certificate for the virtual IPs and for every node";
+	plan_step_last(plan)->why = _(
+	    "All nodes get a certificate for the virtual IPs and for every node");
 }

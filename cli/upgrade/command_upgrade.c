@@ -61,7 +61,7 @@ make_act(enum upgrade_act action, unsigned target)
 	return (struct driver_step){ .verdict = DRIVER_ACT,
 		.action = action,
 		.target = target,
-		.unfinished = UNFINISHED,
+		.unfinished = _(UNFINISHED),
 		.keeps_facts = action > ACT_RESTART && action != ACT_ENTER,
 		.is_last = action == ACT_ENTER && target == UPGRADE_NONE };
 }
@@ -252,7 +252,7 @@ run_task(struct upgrade_cluster *cluster, const char *title,
     const struct upgrade_node *node, const char *task,
     struct upgrade_state state, struct why *why)
 {
-	const char *where = node != NULL ? node->name : "all nodes";
+	const char *where = node != NULL ? node->name : _("all nodes");
 	bool ok;
 
 	language_print(stdout, "%s on %s\n", title, where);
@@ -311,8 +311,8 @@ summarize(const struct upgrade_cluster *cluster, struct upgrade_state next,
 		    summary, "Data", "all rows are kept; make a backup first");
 		summary_add(summary, "Undo", "%s",
 		    next.phase == UPGRADE_REPAIRING
-			? "not possible"
-			: "gaussha upgrade --undo, until you commit");
+			? _("not possible")
+			: _("gaussha upgrade --undo, until you commit"));
 		return;
 	}
 	if (next.phase == UPGRADE_PREPARING)
@@ -331,8 +331,8 @@ summarize(const struct upgrade_cluster *cluster, struct upgrade_state next,
 	    "the catalog changes, and all rows are kept; make a backup first");
 	summary_add(summary, "Undo", "%s",
 	    next.phase == UPGRADE_PREPARING
-		? "gaussha upgrade --undo, until you commit"
-		: "gaussha upgrade --apply upgrades again");
+		? _("gaussha upgrade --undo, until you commit")
+		: _("gaussha upgrade --apply upgrades again"));
 }
 
 static void
@@ -366,7 +366,7 @@ verify_step(struct upgrade_job *job, struct upgrade_state next, struct why *why)
 		return false;
 	if (cluster->facts.state.phase == UPGRADE_NONE)
 		warn_of_unknown_step(next);
-	return run_task(cluster, "Checking programs and settings", NULL,
+	return run_task(cluster, _("Checking programs and settings"), NULL,
 		   UPGRADE_TASK_VERIFY, next, why) &&
 	       (next.phase != UPGRADE_PREPARING ||
 		   restart_node(job->arguments, NULL, why));
@@ -399,7 +399,7 @@ print_plan(struct upgrade_job *job, const struct driver_step *step,
 		return false;
 	summarize(&job->cluster, next, &question->summary);
 	summary_print(&question->summary, stdout);
-	question->unapplied = "Nothing was changed. Add --apply to upgrade.";
+	question->unapplied = _("Nothing was changed. Add --apply to upgrade.");
 	return true;
 }
 
@@ -417,7 +417,7 @@ describe(void *context, const struct driver_attempt *attempt,
 		return true;
 	next = find_next_state(job, step);
 	summarize(&job->cluster, next, &question->summary);
-	strcpy(question->text, "Continue? Type yes:");
+	strcpy(question->text, _("Continue? Type yes:"));
 	/*
 	 * The driver need not observe again after the user's confirmation,
 	 * because enter_state() does that itself.
@@ -446,8 +446,8 @@ finish_upgrade(
 		    "The upgrade is final, and all nodes run openGauss %s. Reconnect all clients before you build an index or use new features. %s",
 		    report.release,
 		    is_scheduled
-			? "Run gaussha check. A new backup follows by itself: see gaussha backup list."
-			: "Run gaussha check, and make a new base backup.");
+			? _("Run gaussha check. A new backup follows by itself: see gaussha backup list.")
+			: _("Run gaussha check, and make a new base backup."));
 	return true;
 }
 
@@ -493,12 +493,12 @@ static const char *
 scripts_title(enum upgrade_phase phase)
 {
 	if (phase == UPGRADE_PREPARING)
-		return "Preparing the catalog";
+		return _("Preparing the catalog");
 	if (phase == UPGRADE_UNDOING)
-		return "Rolling back the catalog";
+		return _("Rolling back the catalog");
 	return phase == UPGRADE_REVERTING
-		   ? "Finishing the rollback of the catalog"
-		   : "Upgrading the catalog";
+		   ? _("Finishing the rollback of the catalog")
+		   : _("Upgrading the catalog");
 }
 
 static bool
@@ -512,20 +512,22 @@ act(void *context, const struct driver_step *step, struct why *why)
 	switch ((enum upgrade_act)step->action) {
 	case ACT_SET_MODE:
 		return run_task(cluster,
-		    upgrade_state_is_open(state) ? "Entering the upgrade mode"
-						 : "Leaving the upgrade mode",
+		    upgrade_state_is_open(state)
+			? _("Entering the upgrade mode")
+			: _("Leaving the upgrade mode"),
 		    &facts->nodes[step->target], UPGRADE_TASK_MODE, state, why);
 	case ACT_RESTART:
 		return restart_and_settle(
 		    job, &facts->nodes[step->target], why);
 	case ACT_TRY_ROLLBACK:
-		return run_task(cluster, "Trying the rollback of the catalog",
-		    facts->primary, UPGRADE_TASK_SCRIPTS, state, why);
+		return run_task(cluster,
+		    _("Trying the rollback of the catalog"), facts->primary,
+		    UPGRADE_TASK_SCRIPTS, state, why);
 	case ACT_RUN_SCRIPTS:
 		return run_task(cluster, scripts_title(state.phase),
 		    facts->primary, UPGRADE_TASK_SCRIPTS, state, why);
 	case ACT_TIDY:
-		return run_task(cluster, "Tidying up", NULL,
+		return run_task(cluster, _("Tidying up"), NULL,
 		    UPGRADE_TASK_FINISH, state, why);
 	case ACT_ENTER:
 		break;
@@ -534,9 +536,9 @@ act(void *context, const struct driver_step *step, struct why *why)
 }
 
 static const struct driver_command upgrade = { .name = "upgrade",
-	.needs_root = NEEDS_ROOT,
-	.examining = "waiting for the nodes",
-	.advice = INTERRUPT_REPEAT,
+	.needs_root = N_(NEEDS_ROOT),
+	.examining = N_("waiting for the nodes"),
+	.advice = N_(INTERRUPT_REPEAT),
 	.poll_ms = POLL_MS,
 	.observe = observe,
 	.decide = decide,
@@ -553,9 +555,9 @@ stage(void *context, const struct driver_step *step, struct why *why)
 }
 
 static const struct driver_command unpack = { .name = "upgrade --archive",
-	.needs_root = NEEDS_ROOT,
+	.needs_root = N_(NEEDS_ROOT),
 	.lock = LOCK_NODE,
-	.advice = INTERRUPT_REPEAT,
+	.advice = N_(INTERRUPT_REPEAT),
 	.act = stage };
 
 static bool

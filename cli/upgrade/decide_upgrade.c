@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "lib/translate.h"
+
 /*
  * The release number of openGauss 5.0.0. An upgrade from an earlier release
  * needs more steps than the catalog scripts.
@@ -467,8 +469,9 @@ close_upgrade(const struct upgrade_facts *facts, struct why *why)
 		if (facts->nodes[i].report.working == 0) {
 			why_set(why,
 			    "The upgrade is %s, and %s follows at its next start. When that node is back or removed, run %s again to tidy up.",
-			    facts->state.phase == UPGRADE_UNDONE ? "undone"
-								 : "committed",
+			    facts->state.phase == UPGRADE_UNDONE
+				? _("undone")
+				: _("committed"),
 			    facts->nodes[i].name,
 			    upgrade_state_command(facts->state));
 			return ACTION_DONE;
@@ -556,8 +559,10 @@ decide_upgrade_interruption(const struct upgrade_facts *facts)
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		nrunning += facts->nodes[i].report.working != 0;
 	if (facts->no_successor.text[0] != '\0')
-		return "OUTAGE if the primary must restart: no standby can take over";
+		return _(
+		    "OUTAGE if the primary must restart: no standby can take over");
 	if (nrunning < facts->nnodes)
-		return "reconnect once; with a node down, WRITES MAY STOP during each restart";
-	return "reconnect once, and may wait for the scripts' locks";
+		return _(
+		    "reconnect once; with a node down, WRITES MAY STOP during each restart");
+	return _("reconnect once, and may wait for the scripts' locks");
 }

@@ -12,6 +12,7 @@
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
 #include "gauss/upgrade.h"
+#include "lib/translate.h"
 
 #define ANSWER_MS  5000
 #define BKI_MAX    (4 * 1024 * 1024)
@@ -130,11 +131,11 @@ decide_upgrade_formats(const struct upgrade_report *report,
 		"the server works with the old number %u, but its programs have %u: it refuses new features%s",
 		report->working, report->installed,
 		harms_indexes
-		    ? ", and can damage the indexes that were built since the upgrade"
+		    ? _(", and can damage the indexes that were built since the upgrade")
 		    : ""),
 	    "gaussha restart %s --all   # %ssee upgrade-opengauss.md", database,
 	    harms_indexes
-		? "then REINDEX those indexes, if this server has been the primary; "
+		? _("then REINDEX those indexes, if this server has been the primary; ")
 		: "");
 }
 

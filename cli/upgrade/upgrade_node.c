@@ -362,7 +362,7 @@ accept_settings(const struct instance *instance, bool to_new, struct why *why)
 	    &other, moment_after(moment_now(), TRIAL_MS), &defect);
 	why_set(why,
 	    "the %s release would not start: %s: change or remove that setting on all nodes",
-	    to_new ? "new" : "old", defect.cause);
+	    to_new ? _("new") : _("old"), defect.cause);
 	return defect.kind == DEFECT_NONE;
 }
 
@@ -385,7 +385,7 @@ upgrade_programs_prepare(
 					     path)))
 		return why_fail(why,
 		    "%s is missing: unpack the %s release's server into the directory above it",
-		    path, to_new ? "new" : "old");
+		    path, to_new ? _("new") : _("old"));
 	return run_script(instance, check_parts, &input, why) &&
 	       run_script(instance, copy_site_files,
 		   to_new ? &into_new : &into_old, why) &&

@@ -167,9 +167,9 @@ static const char *
 find_outside_part(const struct instance *instance, bool is_of_node)
 {
 	if (leads_outside(instance->datadir, "pg_xlog"))
-		return "has its WAL in another directory";
+		return _("has its WAL in another directory");
 	if (has_outer_tablespace(instance, is_of_node))
-		return "has a tablespace in another directory";
+		return _("has a tablespace in another directory");
 	return NULL;
 }
 
@@ -183,9 +183,9 @@ static const char *
 find_obstacle(const struct instance *instance)
 {
 	if (is_mount_point(instance->datadir))
-		return "is a mount point";
+		return _("is a mount point");
 	if (!may_rename(instance->datadir))
-		return "is in a directory that its owner may not change";
+		return _("is in a directory that its owner may not change");
 	return find_outside_part(instance, true);
 }
 
@@ -193,7 +193,7 @@ static bool
 finds_nothing(const struct instance *instance,
     const char *(*find)(const struct instance *instance), struct why *why)
 {
-	const char *found = "cannot be read with its owner's rights";
+	const char *found = _("cannot be read with its owner's rights");
 	struct owner_euid saved_ids;
 
 	if (owner_euid_switch(instance, &saved_ids)) {

@@ -124,15 +124,15 @@ find_absence(const struct volume *volume)
 	const struct dirent *entry;
 
 	if (directory == NULL && errno == EACCES)
-		return "is closed to the database's user";
+		return _("is closed to the database's user");
 	if (directory == NULL)
-		return errno == ENOENT || errno == ENOTDIR ? "is missing"
+		return errno == ENOENT || errno == ENOTDIR ? _("is missing")
 							   : NULL;
 	while (!has_data && (entry = readdir(directory)) != NULL)
 		has_data = fnmatch("PG_*", entry->d_name, 0) == 0 &&
 			   strstr(entry->d_name, ".before-") == NULL;
 	closedir(directory);
-	return has_data ? NULL : "has no data";
+	return has_data ? NULL : _("has no data");
 }
 
 struct volume_search {
@@ -153,8 +153,9 @@ examine_volume(const struct volume *volume, void *context)
 	if (absence == NULL && !is_unmounted)
 		return;
 	why_set(&why, "the %s %s (%s) %s",
-	    volume->is_tablespace ? "tablespace" : "directory", volume->path,
-	    volume->name, absence != NULL ? absence : "is on the wrong disk");
+	    volume->is_tablespace ? _("tablespace") : _("directory"),
+	    volume->path, volume->name,
+	    absence != NULL ? absence : _("is on the wrong disk"));
 	if (is_unmounted)
 		why_set(&why, "%s: %s is in %s, but is not mounted", why.text,
 		    mount, search->fstab);

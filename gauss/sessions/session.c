@@ -118,6 +118,31 @@ await_socket(PGconn *conn, short events, struct moment deadline)
 	return n > 0;
 }
 
+/*
+ * These two make libpq write its errors in English, because
+ * server_text_failure() reads them.
+ */
+
+static PGconn *
+start_connect(const char *const keys[], const char *const values[], int expands)
+{
+	const locale_t paused = translate_pause();
+	PGconn *conn = libpq()->connectStartParams(keys, values, expands);
+
+	translate_resume(paused);
+	return conn;
+}
+
+static PostgresPollingStatusType
+poll_connect(PGconn *conn)
+{
+	const locale_t paused = translate_pause();
+	PostgresPollingStatusType next = libpq()->connectPoll(conn);
+
+	translate_resume(paused);
+	return next;
+}
+
 /* Begins to connect. Parameters that are not set here have libpq's defaults,
  * because all PG* variables are removed from the environment. */
 static PGconn *
@@ -136,7 +161,7 @@ begin_connect(
 
 	snprintf(port, sizeof(port), "%u", target->port);
 	libpq_forget_environment();
-	return libpq()->connectStartParams(keys, values, 0);
+	return start_connect(keys, values, 0);
 }
 
 static PGconn *
@@ -165,10 +190,10 @@ continue_connect(const struct instance *instance, PGconn *conn)
 	struct owner_euid saved_ids;
 
 	if (instance == NULL)
-		return libpq()->connectPoll(conn);
+		return poll_connect(conn);
 	if (!owner_euid_switch(instance, &saved_ids))
 		return PGRES_POLLING_FAILED;
-	next = libpq()->connectPoll(conn);
+	next = poll_connect(conn);
 	owner_euid_restore(&saved_ids);
 	return next;
 }
@@ -359,7 +384,7 @@ session_login_is_pending(struct session *session)
 
 		if (poll_socket(session->conn, events, 0) <= 0)
 			return true;
-		session->login = libpq()->connectPoll(session->conn);
+		session->login = poll_connect(session->conn);
 	}
 	return false;
 }
@@ -395,7 +420,7 @@ open_with_parameters(const char *const keys[], const char *const values[],
 		return NULL;
 	}
 	session = calloc(1, sizeof(*session));
-	conn = libpq()->connectStartParams(keys, values, 1);
+	conn = start_connect(keys, values, 1);
 	if (session == NULL || conn == NULL)
 		why_set(why, "no memory for a connection");
 	else if (finish_connect(NULL, conn, &target, deadline, &failure, why)) {
@@ -561,8 +586,8 @@ run_query(struct session *session, const char *sql, struct moment deadline,
 		session->is_owed |= !session->broken && is_late;
 		session->broken = true;
 		why_set(why, "the database %s",
-		    is_late ? "does not answer in time"
-			    : "has cut the connection");
+		    is_late ? _("does not answer in time")
+			    : _("has cut the connection"));
 		return NULL;
 	}
 	has_answered = true;

@@ -268,7 +268,7 @@ read_conf(const struct instance *instance, const char *name, const char *value,
 	n = small_file_read("/", conf->path, conf->text, sizeof(conf->text));
 	if (n < 0 || memchr(conf->text, '\0', (size_t)n) != NULL)
 		return why_fail(why, "cannot read %s: %s", path,
-		    n < 0 ? strerror((int)-n) : "it is no text");
+		    n < 0 ? strerror((int)-n) : _("it is no text"));
 	conf->size = 0;
 	if (conf->from != NULL && !has_value(conf->text, name, conf->from))
 		return true;

@@ -363,18 +363,18 @@ wrong_with(const struct instance *instance, const char *line)
 	enum conf_line kind = conf_line_parse(line, name, value, &end);
 
 	if (byte_order_mark_begins(line))
-		return "it begins with a byte-order mark" NO_START;
+		return _("it begins with a byte-order mark" NO_START);
 	if (kind == CONF_LINE_REFUSED)
-		return "it is no setting" NO_START;
+		return _("it is no setting" NO_START);
 	if (kind != CONF_LINE_SETS)
 		return "";
 	if (!is_known(name))
-		return "its name has signs that no parameter has" NO_START;
+		return _("its name has signs that no parameter has" NO_START);
 	if (includes_nothing(instance, name, value))
-		return "there is no such file" NO_START;
+		return _("there is no such file" NO_START);
 	if (has_typographic_quotes(value, end))
-		return "its quotes are typographic, and openGauss takes them "
-		       "for a part of the value";
+		return _("its quotes are typographic, and openGauss takes them "
+			 "for a part of the value");
 	return "";
 }
 

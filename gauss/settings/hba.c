@@ -291,7 +291,7 @@ parse_address(const char **at, const struct client *client,
 	char *slash;
 
 	if (!next_field(at, "", &field) || field.nwords > 1)
-		return "it has no address, or several";
+		return _("it has no address, or several");
 	line->from = field.first;
 	*ret_matches = is_keyword(&field.first, "all");
 	if (*ret_matches)
@@ -308,15 +308,15 @@ parse_address(const char **at, const struct client *client,
 		*slash = '\0';
 	net = parse_ip(field.first.text);
 	if (net.nbytes == 0)
-		return slash == NULL ? "" : "a name has no network mask";
+		return slash == NULL ? "" : _("a name has no network mask");
 	if (slash != NULL)
 		mask = mask_of(slash + 1, net.nbytes);
 	else if (next_field(at, "", &field))
 		mask = parse_ip(field.first.text);
 	else
-		return "its address has no network mask";
+		return _("its address has no network mask");
 	if (mask.nbytes != net.nbytes)
-		return "its network mask is invalid for this address";
+		return _("its network mask is invalid for this address");
 	line->net = net;
 	line->mask = mask;
 	*ret_matches = is_within(&ours, &net, &mask);
@@ -348,12 +348,12 @@ parse_rest(const char **at, const char *type, const struct client *client,
 
 	if (strcmp(type, "local") != 0 && strcmp(type, "host") != 0 &&
 	    strcmp(type, "hostssl") != 0 && strcmp(type, "hostnossl") != 0)
-		return "it begins with neither local nor host";
+		return _("it begins with neither local nor host");
 	line->databases = *at;
 	(void)next_field(at, "postgres", &databases);
 	line->users = *at;
 	if (!next_field(at, client->user, &users))
-		return "it has no database, or no user";
+		return _("it has no database, or no user");
 	if (strcmp(type, "local") != 0) {
 		error = parse_address(at, client, line, &is_from_there);
 		if (error[0] != '\0')
@@ -362,7 +362,7 @@ parse_rest(const char **at, const char *type, const struct client *client,
 	line->method_at = *at + strspn(*at, " \t,");
 	if (!next_field(at, "", &method) || method.nwords > 1 ||
 	    !is_method(method.first.text))
-		return "openGauss has no such method";
+		return _("openGauss has no such method");
 	line->is_for_user = users.has_all || users.has_wanted;
 	line->needs_tls = strcmp(type, "hostssl") == 0;
 	line->forbids_tls = strcmp(type, "hostnossl") == 0;
@@ -510,11 +510,11 @@ static const char *
 find_conflict(const struct hba_line *line, bool has_tls)
 {
 	if (line->needs_tls && !has_tls)
-		return "hostssl needs ssl=on";
+		return _("hostssl needs ssl=on");
 	if (!line->needs_tls && strcmp(line->method, "cert") == 0)
-		return "the method cert needs hostssl";
+		return _("the method cert needs hostssl");
 	if (line->from.text[0] != '\0' && strcmp(line->method, "peer") == 0)
-		return "the method peer is for local connections only";
+		return _("the method peer is for local connections only");
 	return "";
 }
 
@@ -559,7 +559,7 @@ hba_method(const char *rule, struct why *why)
 	const char *error = parse_line(&rule, &no_client, &line);
 
 	if (error[0] == '\0' && line.method[0] == '\0')
-		error = "it is empty";
+		error = _("it is empty");
 	if (error[0] == '\0')
 		error = find_conflict(&line, true);
 	why_set(why, "%s", error);

@@ -8,6 +8,7 @@
 
 #include "gauss/files/mot_files.h"
 #include "lib/text.h"
+#include "lib/translate.h"
 
 #define KB 1024.0
 #define MB (1024 * KB)
@@ -361,18 +362,18 @@ judge_memory(const struct subject *at, struct why *why)
 		   : HARM_FATAL;
 }
 
-static const char of_sync[] =
-    "is managed by GaussHA: change sync_standbys or sync_least with pcs resource update (with mode=lite, use gs_guc on each node)";
-static const char of_node[] =
-    "belongs to a single node: change it there with gs_guc, as the database's owner";
-static const char is_copied[] =
-    "is not changed by this command, and openGauss copies the primary's value to the standbys: make sure that it suits every node, then change it on the primary with gs_guc";
+static const char of_sync[] = N_(
+    "is managed by GaussHA: change sync_standbys or sync_least with pcs resource update (with mode=lite, use gs_guc on each node)");
+static const char of_node[] = N_(
+    "belongs to a single node: change it there with gs_guc, as the database's owner");
+static const char is_copied[] = N_(
+    "is not changed by this command, and openGauss copies the primary's value to the standbys: make sure that it suits every node, then change it on the primary with gs_guc");
 static const char other_replication[] =
-    "it replaces the replication that GaussHA manages";
-static const char breaks_streams[] =
-    "streams break at the slightest delay; a number without a unit means milliseconds";
+    N_("it replaces the replication that GaussHA manages");
+static const char breaks_streams[] = N_(
+    "streams break at the slightest delay; a number without a unit means milliseconds");
 static const char delays_logins[] =
-    "the connections of standbys and keepers can time out";
+    N_("the connections of standbys and keepers can time out");
 
 #define BAD(rule, of_grade, safe_value, text)                                  \
 	.is_bad = (rule), .grade = (of_grade), .safe = (safe_value),           \
@@ -390,18 +391,18 @@ static const struct setting_row rows[] = {
 	{ "synchronous_commit", "on", .may_differ = true,
 	    .protects = is_strong_commit,
 	    BAD(is_weak_commit, HARM_FAULT, "on",
-	    "commits are acknowledged before a standby has them on its disk; lower it only for a session, with SET") },
+	    N_("commits are acknowledged before a standby has them on its disk; lower it only for a session, with SET")) },
 	{ "synchronous_standby_names", .refusal = of_sync },
 	{ "most_available_sync", KEEP_OFF(HARM_FAULT,
-	    "a primary without standbys acknowledges commits alone"),
+	    N_("a primary without standbys acknowledges commits alone")),
 	    .refusal = of_sync },
 	{ "enable_stream_replication", KEEP_ON(HARM_FAULT,
-	    "commits do not wait for any standby"), .refusal = of_sync },
+	    N_("commits do not wait for any standby")), .refusal = of_sync },
 	{ "fsync", KEEP_ON(HARM_FAULT,
-	    "a power cut loses acknowledged commits and damages the data"),
+	    N_("a power cut loses acknowledged commits and damages the data")),
 	    SAFE_ON },
 	{ "data_sync_retry", KEEP_OFF(HARM_RISK,
-	    "the server continues after Linux has discarded a failed write"),
+	    N_("the server continues after Linux has discarded a failed write")),
 	    RESTART, SAFE_OFF },
 	{ "enable_double_write", "on", .judge = judge_torn_pages,
 	    .safe = "on", RESTART, SAFE_ON },
@@ -411,23 +412,23 @@ static const struct setting_row rows[] = {
 	    .safe = "off", RESTART },
 	{ "mot_config_file", "mot.conf", .judge = judge_mot_conf },
 	{ "zero_damaged_pages", KEEP_OFF(HARM_FAULT,
-	    "the rows of a damaged page are discarded, although another node may have them"),
+	    N_("the rows of a damaged page are discarded, although another node may have them")),
 	    SAFE_OFF },
 	{ "ignore_checksum_failure", KEEP_OFF(HARM_RISK,
-	    "damaged pages are used, and the damage can reach the standbys"),
+	    N_("damaged pages are used, and the damage can reach the standbys")),
 	    SAFE_OFF },
 	{ "force_promote", "0", BAD(is_positive, HARM_RISK, "0",
-	    "a standby may be promoted before it has replayed all its WAL"),
+	    N_("a standby may be promoted before it has replayed all its WAL")),
 	    RESTART, .protects = is_not_positive },
 	{ "upgrade_mode",
-	    .refusal = "is managed by GaussHA: use gaussha upgrade" },
+	    .refusal = N_("is managed by GaussHA: use gaussha upgrade") },
 
 	/* Settings that can stop replication, or its monitoring. */
 	{ "track_activities", KEEP_ON(HARM_FAULT,
-	    "the keepers see neither standbys nor commits that wait") },
+	    N_("the keepers see neither standbys nor commits that wait")) },
 	{ "wal_receiver_status_interval", "5s",
 	    BAD(is_under_a_second, HARM_FAULT, "5s",
-	    "a standby never reports its position: commits wait") },
+	    N_("a standby never reports its position: commits wait")) },
 	{ "wal_sender_timeout", "6s",
 	    BAD(is_short_timeout, HARM_RISK, "6s", breaks_streams) },
 	{ "wal_receiver_timeout", "6s",
@@ -446,11 +447,11 @@ static const struct setting_row rows[] = {
 	    .shared_bytes = 270 },
 	{ "max_prepared_transactions", "10", .judge = judge_prepared },
 	{ "wal_level", BAD(is_low_wal_level, HARM_RISK, "hot_standby",
-	    "a standby with hot_standby=on cannot follow this server"),
+	    N_("a standby with hot_standby=on cannot follow this server")),
 	    RESTART },
 	{ "hot_standby", "off", .judge = judge_hot_standby },
 	{ "max_size_for_xlog_prune", .refusal =
-	    "is managed by GaussHA: change wal_limit with pcs resource update" },
+	    N_("is managed by GaussHA: change wal_limit with pcs resource update") },
 	{ "default_transaction_read_only", .may_differ = true },
 	{ "enable_dcf", KEEP_OFF(HARM_FAULT, other_replication), RESTART },
 	{ "enable_uwal", KEEP_OFF(HARM_FAULT, other_replication), RESTART },
@@ -469,7 +470,7 @@ static const struct setting_row rows[] = {
 	 * the harm depends on the openGauss version.
 	 */
 	{ "enable_thread_pool", "off", BAD(conf_value_is_off, HARM_NONE, "on",
-	    "clients could copy the database without a password"), SAFE_ON },
+	    N_("clients could copy the database without a password")), SAFE_ON },
 
 	/* Settings that restrict or audit access. */
 	{ "require_ssl", "off", SAFE_ON },
@@ -491,9 +492,9 @@ static const struct setting_row rows[] = {
 	{ "track_activity_query_size", "1024", .shared_bytes = 1 },
 	{ "max_connections", .fallback = "200" },
 	{ "comm_proxy_attr", "none", BAD(is_proxy, HARM_RISK, "'none'",
-	    "the server starts with it only on EulerOS for ARM"), RESTART },
+	    N_("the server starts with it only on EulerOS for ARM")), RESTART },
 	{ "enable_pq", KEEP_OFF(HARM_RISK,
-	    "the server starts with it only on ARM, with an extra library"),
+	    N_("the server starts with it only on ARM, with an extra library")),
 	    RESTART },
 	{ "dolphin_server_port", "3308", .judge = judge_dolphin_port,
 	    .may_differ = true },
@@ -505,7 +506,7 @@ static const struct setting_row rows[] = {
 	 * restart.
 	 */
 	{ "standby_shared_buffers_fraction", .advised = "1", .reason =
-	    "a standby uses only 30% of shared_buffers, which slows its replay and can delay a failover" },
+	    N_("a standby uses only 30% of shared_buffers, which slows its replay and can delay a failover") },
 
 	/* requirements.c checks that the files and addresses named by these
 	 * settings exist. */
@@ -554,11 +555,11 @@ static const struct setting_row rows[] = {
 	{ "ident_file", .refusal = is_copied },
 	{ "external_pid_file", .refusal = is_copied },
 	{ "include*", .refusal =
-	    "is no setting, and openGauss cannot rebuild a standby that includes files: set each value itself" },
+	    N_("is no setting, and openGauss cannot rebuild a standby that includes files: set each value itself") },
 	{ "dcf_*", .refusal =
-	    "is for Paxos (DCF), which GaussHA does not support" },
+	    N_("is for Paxos (DCF), which GaussHA does not support") },
 	{ "ss_*", .refusal =
-	    "is for shared storage, which GaussHA does not support" },
+	    N_("is for shared storage, which GaussHA does not support") },
 };
 /* clang-format on */
 
@@ -693,7 +694,7 @@ judge_row(const struct setting_facts *facts, unsigned i)
 
 	if (row->is_bad != NULL && row->is_bad(at.text)) {
 		harmful.grade = row->grade;
-		why_set(&why, "%s", row->reason);
+		why_set(&why, "%s", _(row->reason));
 	}
 	if (row->shared_bytes > 0)
 		harmful.grade = judge_memory(&at, &why);
@@ -702,8 +703,8 @@ judge_row(const struct setting_facts *facts, unsigned i)
 	if (harmful.grade != HARM_NONE)
 		why_set(&harmful.what, "%s is %.64s%s%s: %s", row->name,
 		    is_given(at.text) ? at.text : "empty",
-		    is_given(harmful.included) ? " in " : "", harmful.included,
-		    why.text);
+		    is_given(harmful.included) ? _(" in ") : "",
+		    harmful.included, why.text);
 	return harmful;
 }
 
@@ -741,7 +742,7 @@ decide_setting_may_set(const char *name, const char *value, struct why *why)
 	const struct setting_row *row = match_row(name);
 
 	if (row != NULL && row->refusal != NULL)
-		return why_fail(why, "%s %s", name, row->refusal);
+		return why_fail(why, "%s %s", name, _(row->refusal));
 	if (row != NULL && row->is_bad != NULL && row->is_bad(value))
 		return why_fail(
 		    why, "%s=%.64s is refused: %s", name, value, row->reason);

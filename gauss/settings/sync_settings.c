@@ -45,7 +45,7 @@ sync_settings_text(unsigned bypasses, char *buf, size_t size)
 	for (size_t i = 0; i < NBYPASSES; i++)
 		if ((bypasses & (unsigned)bypasses_known[i].bypass) != 0)
 			text_append(buf, size, "%s%s",
-			    buf[0] != '\0' ? " and " : "",
+			    buf[0] != '\0' ? _(" and ") : "",
 			    bypasses_known[i].text);
 	return buf;
 }

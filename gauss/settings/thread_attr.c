@@ -88,13 +88,13 @@ check_binding(
 	if (begins_with(kind, "cpubind") ||
 	    (is_pool && begins_with(kind, "numabind")))
 		return check_ranges(
-		    text, "a processor of this node", host->ncpus, why);
+		    text, _("a processor of this node"), host->ncpus, why);
 	if (begins_with(kind, "nodebind"))
-		return check_ranges(
-		    text, "a NUMA node of this host", host->nnuma_nodes, why);
+		return check_ranges(text, _("a NUMA node of this host"),
+		    host->nnuma_nodes, why);
 	return why_fail(why,
 	    "the binding must be nobind, %scpubind or nodebind",
-	    is_pool ? "allbind, numabind, " : "");
+	    is_pool ? _("allbind, numabind, ") : "");
 }
 
 bool
@@ -105,9 +105,9 @@ thread_attr_check_pool(
 
 	TEXT_COPY(text, value);
 	rest = trim(text, BLANKS);
-	if (!is_in_range(next_field(&rest, ","), "the number of threads",
+	if (!is_in_range(next_field(&rest, ","), _("the number of threads"),
 		THREADS_MAX, why) ||
-	    !is_in_range(next_field(&rest, ","), "the number of groups",
+	    !is_in_range(next_field(&rest, ","), _("the number of groups"),
 		GROUPS_MAX, why))
 		return false;
 	rest = trim(rest, BLANKS);
@@ -160,7 +160,8 @@ thread_attr_check_stream(const char *value, struct why *why)
 		return why_fail(why,
 		    "it must begin with the number of threads, and a ratio above 0 and up to %d",
 		    RATIO_MAX);
-	return is_in_range(threads, "the number of threads", THREADS_MAX, why);
+	return is_in_range(
+	    threads, _("the number of threads"), THREADS_MAX, why);
 }
 
 bool

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
-# What pyflakes, mypy and shellcheck say of the tests' and packages' scripts.  -nt is
+# What pyflakes and shellcheck say of the tests' and packages' scripts.  -nt is
 # in every shell that runs these.
 set -u
 
@@ -13,6 +13,5 @@ with_first_line() {
 status=0
 { with_first_line '.*/usr/bin/python3'; git ls-files '*.py'; } | sort -u |
 xargs pyflakes3 || status=1
-mypy --strict --no-error-summary --cache-dir=build/mypy po/extract || status=1
 with_first_line '/bin/(ba)?sh' | xargs shellcheck -S warning -e SC3013 -f gcc || status=1
 exit $status

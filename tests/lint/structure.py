@@ -89,9 +89,8 @@ PURE = re.compile(r"(__|__isoc\d+_)?(mem[a-z]+|st[rp](?!ftime|n?dup|tok$)[a-z_]+
                   r"|inet_(aton|pton|ntop)|[hn]to[hn][ls]|to(lower|upper)|ctype_\w+|errno_location"
                   r"|g_(string|ptr_array|array|ascii|utf8|unichar)_\w+|g_str[a-z_]+|g_(malloc0?(_n)?|free)"
                   r"|abort|stack_chk_\w+)(_chk)?|_GLOBAL_OFFSET_TABLE_")
-# Shows a formatted text to the command's translator.  It returns nothing and changes
-# no argument, and the daemons have no translator.
-ANNOUNCES = "phrase_announce"
+# The language is chosen once, at the start, and the daemons choose none.
+TRANSLATES = "translate"
 
 # The keeper's layers from the bottom.  The page has the order of their folders.
 LAYERS = ("services", "core", "features", "dispatch")
@@ -261,7 +260,7 @@ def find_impurities(is_entry, is_exempt=lambda symbol, section: False):
         for symbol in sorted(references[section]):
             target = sections.get((section[0], symbol)) or sections.get((None, symbol))
             path = f"{paths[section]} > {symbol.removeprefix('.text.')}"
-            if symbol == ANNOUNCES or is_exempt(symbol, target):
+            if symbol == TRANSLATES or is_exempt(symbol, target):
                 continue
             if target is None:
                 if not PURE.fullmatch(symbol):
