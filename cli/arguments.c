@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/arguments.h"
 
-#include <stddef.h>
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "cli/cluster/corosync_settings.h"
@@ -17,60 +16,9 @@
 #define TIMEOUT_MAX_S 3600
 
 static bool
-parse_seconds(const char *value, unsigned *ret_seconds)
-{
-	char *end;
-	unsigned long number;
-
-	if (value[0] < '0' || value[0] > '9')
-		return false;
-	number = strtoul(value, &end, 10);
-	if (*end != '\0' || number == 0 || number > TIMEOUT_MAX_S)
-		return false;
-	*ret_seconds = (unsigned)number;
-	return true;
-}
-
-static bool
-parse_timeout(struct arguments *arguments, const char *value)
-{
-	return parse_seconds(value, &arguments->timeout_s);
-}
-
-static bool
-parse_wait(struct arguments *arguments, const char *value)
-{
-	return parse_seconds(value, &arguments->wait_s);
-}
-
-static bool
 parse_tolerance(struct arguments *arguments, const char *value)
 {
 	return settings_parse_tolerance(value, &arguments->tolerance_s);
-}
-
-static bool
-parse_color(struct arguments *arguments, const char *value)
-{
-	arguments->color = value;
-	return strcmp(value, "auto") == 0 || strcmp(value, "always") == 0 ||
-	       strcmp(value, "never") == 0;
-}
-
-static bool
-parse_role(struct arguments *arguments, const char *value)
-{
-	arguments->on = value;
-	return strcmp(value, "primary") == 0 || strcmp(value, "standby") == 0 ||
-	       strcmp(value, "any") == 0;
-}
-
-static bool
-parse_sha256(struct arguments *arguments, const char *value)
-{
-	arguments->sha256 = value;
-	return strlen(value) == 64 &&
-	       strspn(value, "0123456789abcdefABCDEF") == 64;
 }
 
 /* Release 0.8.0 documents the value "required", which now means "on". */
@@ -79,14 +27,6 @@ parse_relay(struct arguments *arguments, const char *value)
 {
 	arguments->relay = strcmp(value, "required") == 0 ? "on" : value;
 	return strcmp(arguments->relay, "on") == 0 || strcmp(value, "off") == 0;
-}
-
-static bool
-parse_local_access(struct arguments *arguments, const char *value)
-{
-	arguments->local_access = value;
-	return strcmp(value, "owner") == 0 || strcmp(value, "vip") == 0 ||
-	       strcmp(value, "all") == 0;
 }
 
 /*
@@ -127,13 +67,6 @@ parse_pooler(struct arguments *arguments, const char *value)
 }
 
 static bool
-parse_keep(struct arguments *arguments, const char *value)
-{
-	return parse_seconds(value, &arguments->keep) &&
-	       arguments->keep <= BACKUP_KEEP_MAX;
-}
-
-static bool
 parse_at(struct arguments *arguments, const char *value)
 {
 	unsigned minute;
@@ -151,20 +84,6 @@ parse_proofs(struct arguments *arguments, const char *value)
 	return backup_proofs_parse(value, &options);
 }
 
-static bool
-parse_full_every(struct arguments *arguments, const char *value)
-{
-	return parse_seconds(value, &arguments->full_days) &&
-	       arguments->full_days <= BACKUP_FULL_DAYS_MAX;
-}
-
-static bool
-parse_archive_within(struct arguments *arguments, const char *value)
-{
-	return parse_seconds(value, &arguments->archive_s) &&
-	       arguments->archive_s <= BACKUP_ARCHIVE_MAX_S;
-}
-
 #define FIELD(field) .offset = offsetof(struct arguments, field)
 
 static const struct argument_row {
@@ -172,7 +91,11 @@ static const struct argument_row {
 	const char *wanted; /* valid values, for the error message */
 	/* Offset of the option's value in struct arguments. */
 	size_t offset;
-	/* Validates and stores the value; NULL if any text is valid. */
+	/* If not 0, the value is a number from 1 to this. */
+	unsigned most;
+	/* A regular expression for the whole value; NULL for any text. */
+	const char *pattern;
+	/* If not NULL, it validates and stores the value. */
 	bool (*parse)(struct arguments *arguments, const char *value);
 } rows[OPTIONS_COUNT] = {
 	[OPTION_JSON] = { { "--json", NULL, N_("Prints JSON, for programs.") },
@@ -182,7 +105,8 @@ static const struct argument_row {
 	    NULL, FIELD(watch) },
 	[OPTION_COLOR] = { { "--color", "auto|always|never",
 			       N_("Uses colours; by default only on a terminal.") },
-	    N_("auto, always or never"), .parse = parse_color },
+	    N_("auto, always or never"), FIELD(color),
+	    .pattern = "auto|always|never" },
 	[OPTION_TO] = { { "--to", N_("NODE"),
 			    N_("Makes this node the new primary.") },
 	    N_("the name of a node"), FIELD(to) },
@@ -193,7 +117,8 @@ static const struct argument_row {
 	    FIELD(yes) },
 	[OPTION_TIMEOUT] = { { "--timeout", "SECONDS",
 				 N_("Waits at most this long; the default is 60.") },
-	    N_("a number from 1 to 3600"), .parse = parse_timeout },
+	    N_("a number from 1 to 3600"), FIELD(timeout_s),
+	    .most = TIMEOUT_MAX_S },
 	[OPTION_APPLY] = { { "--apply", NULL,
 			       N_("Runs the commands instead of only printing them.") },
 	    NULL, FIELD(apply) },
@@ -253,7 +178,8 @@ static const struct argument_row {
 	    N_("the path of a file"), FIELD(archive) },
 	[OPTION_SHA256] = { { "--sha256", "SUM",
 				N_("Refuses the archive unless it has this checksum.") },
-	    N_("64 hexadecimal digits"), .parse = parse_sha256 },
+	    N_("64 hexadecimal digits"), FIELD(sha256),
+	    .pattern = "[0-9a-fA-F]{64}" },
 	[OPTION_COMMIT] = { { "--commit", NULL,
 				N_("Makes the upgrade final.") },
 	    NULL, FIELD(commit) },
@@ -268,10 +194,12 @@ static const struct argument_row {
 	    N_("the number of a release"), FIELD(from) },
 	[OPTION_ON] = { { "--on", "primary|standby|any",
 			    N_("Chooses a node of this role.") },
-	    N_("primary, standby or any"), .parse = parse_role },
+	    N_("primary, standby or any"), FIELD(on),
+	    .pattern = "primary|standby|any" },
 	[OPTION_WAIT] = { { "--wait", "SECONDS",
 			      N_("First gives running transactions this long to end.") },
-	    N_("a number from 1 to 3600"), .parse = parse_wait },
+	    N_("a number from 1 to 3600"), FIELD(wait_s),
+	    .most = TIMEOUT_MAX_S },
 	[OPTION_SINCE] = { { "--since", "DURATION",
 			       N_("Takes logs of the last 30m, 2h or 7d; the default is 1d.") },
 	    N_("a duration"), FIELD(since) },
@@ -287,7 +215,8 @@ static const struct argument_row {
 	    NULL, FIELD(strict) },
 	[OPTION_LOCAL_ACCESS] = { { "--local-access", "owner|vip|all",
 				      N_("Limits which users of the nodes can connect.") },
-	    N_("owner, vip or all"), .parse = parse_local_access },
+	    N_("owner, vip or all"), FIELD(local_access),
+	    .pattern = "owner|vip|all" },
 	[OPTION_TOLERATE] = { { "--tolerate", "SECONDS",
 				  N_("Tolerates stalls this long; by default 2, in a VM 5.") },
 	    N_(TOLERANCE_RANGE), .parse = parse_tolerance },
@@ -299,7 +228,8 @@ static const struct argument_row {
 	    NULL, FIELD(empty_unlogged) },
 	[OPTION_KEEP] = { { "--keep", "NUMBER",
 			      N_("Keeps this many good backups.") },
-	    N_("a number from 1 to 999"), .parse = parse_keep },
+	    N_("a number from 1 to 999"), FIELD(keep),
+	    .most = BACKUP_KEEP_MAX },
 	[OPTION_AT] = { { "--at", "HH:MM",
 			    N_("Makes the daily backup then; the default is 02:00.") },
 	    N_("a time of day such as 02:30"), .parse = parse_at },
@@ -309,10 +239,12 @@ static const struct argument_row {
 	    .parse = parse_proofs },
 	[OPTION_FULL_EVERY] = { { "--full-every", "DAYS",
 				    N_("Makes increments in between; the default is 1.") },
-	    N_("a number from 1 to 31"), .parse = parse_full_every },
+	    N_("a number from 1 to 31"), FIELD(full_days),
+	    .most = BACKUP_FULL_DAYS_MAX },
 	[OPTION_ARCHIVE_WITHIN] = { { "--archive-within", "SECONDS",
 					N_("Archives each commit this soon; the default is 300.") },
-	    N_("a number from 1 to 3600"), .parse = parse_archive_within },
+	    N_("a number from 1 to 3600"), FIELD(archive_s),
+	    .most = BACKUP_ARCHIVE_MAX_S },
 	[OPTION_RESTORE_TO] = { { "--to", "TIME",
 				    N_("Restores to a time such as \"2026-01-31 12:00+08\".") },
 	    N_("a time"), FIELD(end) },
@@ -330,7 +262,8 @@ static const struct argument_row {
 	    N_("a connection string, at most 8 times"), .parse = parse_pooler },
 	[OPTION_POOLER_WAIT] = { { "--wait", "SECONDS",
 				     N_("Gives the pooler's transactions this long to end.") },
-	    N_("a number from 1 to 3600"), .parse = parse_wait },
+	    N_("a number from 1 to 3600"), FIELD(wait_s),
+	    .most = TIMEOUT_MAX_S },
 };
 
 const struct option_text *
@@ -371,6 +304,14 @@ find_option(const struct subcommand *subcommand, const char *argument)
 	return NULL;
 }
 
+static bool
+matches(const char *pattern, const char *value)
+{
+	g_autofree char *whole = g_strdup_printf("^(?:%s)\\z", pattern);
+
+	return g_regex_match_simple(whole, value, G_REGEX_RAW, 0);
+}
+
 /* Stores the value of an option.  Its length is checked where the value is
  * used. */
 static bool
@@ -378,6 +319,7 @@ store_value(const struct argument_row *row, const char *value,
     struct arguments *arguments)
 {
 	void *field = (char *)arguments + row->offset;
+	guint64 number;
 
 	if (row->parse != NULL)
 		return row->parse(arguments, value);
@@ -385,8 +327,15 @@ store_value(const struct argument_row *row, const char *value,
 		*(bool *)field = true;
 		return true;
 	}
-	*(const char **)field = value;
-	return value[0] != '\0';
+	if (row->most == 0) {
+		*(const char **)field = value;
+		return row->pattern != NULL ? matches(row->pattern, value)
+					    : value[0] != '\0';
+	}
+	if (!g_ascii_string_to_unsigned(value, 10, 1, row->most, &number, NULL))
+		return false;
+	*(unsigned *)field = (unsigned)number;
+	return true;
 }
 
 /* Returns the number of arguments consumed, or 0 with *why set. */
@@ -559,18 +508,10 @@ arguments_parse(const struct subcommand *subcommand, int argc,
 	return true;
 }
 
-/*
- * Returns the ASCII equivalent of the full-width character in these three bytes
- * of UTF-8, or 0 if they are not such a character.
- */
+/* Returns the ASCII equivalent of a full-width character, or 0 for another. */
 static char
-narrow_form(const unsigned char *at)
+narrow_form(gunichar code)
 {
-	unsigned code;
-
-	if ((at[0] & 0xf0) != 0xe0 || at[1] == 0 || at[2] == 0)
-		return 0;
-	code = (at[0] & 0x0fu) << 12 | (at[1] & 0x3fu) << 6 | (at[2] & 0x3fu);
 	if (code >= 0xff01 && code <= 0xff5e)
 		return (char)(code - 0xff01 + '!');
 	if (code == 0x2018 || code == 0x2019)
@@ -588,7 +529,7 @@ const char *
 arguments_first_full_width(const char *text, char *ret_narrow)
 {
 	for (const char *at = text; *at != '\0'; at++) {
-		*ret_narrow = narrow_form((const unsigned char *)at);
+		*ret_narrow = narrow_form(g_utf8_get_char_validated(at, -1));
 		if (*ret_narrow != 0)
 			return at;
 	}

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -100,21 +101,40 @@ file_base_name(const char *path_of_file)
 int
 file_open_directory(const char *path_of_file)
 {
-	size_t n = (size_t)(file_base_name(path_of_file) - path_of_file);
-	char path[PATH_MAX], *rest = path, *name;
-	int fd;
+	g_auto(GStrv) names = g_strsplit(path_of_file, "/", -1);
+	int fd = open(path_of_file[0] == '/' ? "/" : ".", DIRECTORY);
 
-	if (n >= sizeof(path)) {
-		errno = ENAMETOOLONG;
-		return -1;
-	}
-	memcpy(path, path_of_file, n);
-	path[n] = '\0';
-	fd = open(path[0] == '/' ? "/" : ".", DIRECTORY);
-	while (fd >= 0 && (name = strsep(&rest, "/")) != NULL)
-		if (name[0] != '\0')
-			fd = enter(fd, name);
+	for (size_t i = 0; fd >= 0 && names[i] != NULL && names[i + 1] != NULL;
+	     i++)
+		if (names[i][0] != '\0')
+			fd = enter(fd, names[i]);
 	return fd;
+}
+
+/* The other user could have placed a link under the temporary name.  O_EXCL
+ * after unlink() always creates a new file. */
+bool
+file_replace(int directory, const char *name, const char *temporary,
+    const char *bytes, size_t size, mode_t mode)
+{
+	int fd, error;
+	bool ok;
+
+	(void)unlinkat(directory, temporary, 0);
+	fd = openat(directory, temporary,
+	    O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+	if (fd < 0)
+		return false;
+	(void)fchmod(fd, mode);
+	errno = ENOSPC; /* for a short write */
+	ok = write(fd, bytes, size) == (ssize_t)size && fsync(fd) == 0 &&
+	     renameat(directory, temporary, directory, name) == 0;
+	error = errno;
+	if (!ok)
+		(void)unlinkat(directory, temporary, 0);
+	close(fd);
+	errno = error;
+	return ok;
 }
 
 static bool

@@ -30,6 +30,11 @@ int file_try_lock(const char *name, struct why *why);
  * openat(), or -1 and errno: ELOOP for a link that is not followed. */
 int file_open_directory(const char *path_of_file);
 
+/* Writes a file in such a directory under the temporary name, with this mode
+ * regardless of the umask, and renames it. Returns false and errno. */
+bool file_replace(int directory, const char *name, const char *temporary,
+    const char *bytes, size_t size, mode_t mode);
+
 /* Returns the part of the path behind the last slash. */
 const char *file_base_name(const char *path_of_file);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/follow.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -111,188 +112,149 @@ follow_move(struct move_progress *move, enum move_step target,
 	return verdict == DRIVER_DONE;
 }
 
-/* The flags in the state that the keepers store and share (their "record"). */
-struct record_flags {
-	bool is_paused, by_person, by_maintenance, leases_count, is_spent;
+/*
+ * A request to change the keepers' shared state (their "record"). The request
+ * is repeated until it has taken effect: a concurrent change can displace it,
+ * and REQUEST_REARM is refused until all its conditions are met.
+ */
+struct record_change {
+	const char *database;
+	enum { CHANGE_PAUSE, CHANGE_RESUME, CHANGE_REARM } kind;
+	unsigned npolls;
+	bool is_accepted;
+	struct why reply;
+	struct status_record record; /* only its flags stay valid */
 };
 
 static bool
-read_flags(
-    const char *database, struct record_flags *ret_flags, struct why *why)
+read_record(struct record_change *change, struct why *why)
 {
-	const struct status_record *record;
 	struct selection selection;
 
-	if (!selection_open(database, &selection, why))
+	if (!selection_open(change->database, &selection, why))
 		return false;
-	record = &selection.database->record;
-	*ret_flags = (struct record_flags){
-		.is_paused = record->held,
-		.by_person = record->held_by_person,
-		.by_maintenance = record->held_by_maintenance,
-		.leases_count = record->leases_count,
-		.is_spent = record->spent,
-	};
+	change->record = selection.database->record;
 	selection_close(&selection);
 	return true;
 }
 
-/*
- * Returns true once the keepers' status shows the requested change. A pause of
- * promotions is complete only when the primary may run without its lease.
- */
-static bool
-is_complete(const struct record_flags *pause, bool is_pause)
+static void
+repeat_request(struct record_change *change)
 {
-	return is_pause ? pause->by_person && !pause->leases_count
-			: !pause->is_paused;
+	if (change->npolls++ % POLLS_PER_REQUEST == 0)
+		change->is_accepted =
+		    change->kind == CHANGE_REARM
+			? keeper_rearm(change->database, &change->reply)
+			: keeper_pause(change->database,
+			      change->kind == CHANGE_PAUSE, &change->reply);
 }
 
-static void
-explain_pause(
-    const struct record_flags *pause, unsigned timeout_s, struct why *why)
+/* A pause of promotions is complete only when the primary may run without its
+ * lease. */
+static enum driver_verdict
+poll_pause(void *context, struct why *why)
 {
-	if (!pause->by_person && pause->by_maintenance)
+	struct record_change *change = context;
+	const struct status_record *record = &change->record;
+
+	if (!read_record(change, why))
+		return DRIVER_REFUSE;
+	if (change->kind == CHANGE_PAUSE
+		? record->held_by_person && !record->leases_count
+		: !record->held)
+		return DRIVER_DONE;
+	repeat_request(change);
+	return DRIVER_WAIT;
+}
+
+static enum driver_verdict
+poll_rearm(void *context, struct why *why)
+{
+	struct record_change *change = context;
+
+	repeat_request(change);
+	if (!read_record(change, why))
+		return DRIVER_REFUSE;
+	return change->is_accepted && !change->record.spent ? DRIVER_DONE
+							    : DRIVER_WAIT;
+}
+
+static bool
+follow_change(struct record_change change, unsigned timeout_s, struct why *why)
+{
+	const enum driver_verdict verdict =
+	    driver_repeat(change.kind == CHANGE_REARM ? poll_rearm : poll_pause,
+		&change, FOLLOW_POLL_MS, (int64_t)timeout_s * 1000, why);
+	const bool is_held_otherwise =
+	    change.kind != CHANGE_REARM && !change.record.held_by_person;
+
+	if (verdict == DRIVER_REFUSE)
+		return false;
+	if (verdict == DRIVER_DONE || !change.is_accepted)
+		*why = change.reply;
+	else if (is_held_otherwise && change.record.held_by_maintenance)
 		why_set(why,
 		    "promotions stay paused until Pacemaker's maintenance ends");
-	else if (!pause->by_person && pause->is_paused)
+	else if (is_held_otherwise && change.record.held)
 		why_set(why,
 		    "promotions stay paused until the primary is in the cluster again: see gaussha status");
 	else
 		why_set(why,
 		    "some keepers have not stored the change after %u s",
 		    timeout_s);
-}
-
-/*
- * A request to change the keepers' shared state (their "record"). The request
- * is repeated until it has taken effect.
- */
-struct record_change {
-	const char *database;
-	bool is_paused;
-	unsigned npolls;
-	bool is_accepted;
-	struct why reply;
-	struct record_flags flags;
-};
-
-static enum driver_verdict
-poll_pause(void *context, struct why *why)
-{
-	struct record_change *change = context;
-
-	if (!read_flags(change->database, &change->flags, why))
-		return DRIVER_REFUSE;
-	if (is_complete(&change->flags, change->is_paused))
-		return DRIVER_DONE;
-	if (change->npolls++ % POLLS_PER_REQUEST == 0)
-		change->is_accepted = keeper_pause(
-		    change->database, change->is_paused, &change->reply);
-	return DRIVER_WAIT;
+	return verdict == DRIVER_DONE;
 }
 
 bool
 follow_pause(
     const char *database, bool is_paused, unsigned timeout_s, struct why *why)
 {
-	struct record_change change = { .database = database,
-		.is_paused = is_paused };
-	enum driver_verdict verdict = driver_repeat(poll_pause, &change,
-	    FOLLOW_POLL_MS, (int64_t)timeout_s * 1000, why);
-
-	if (verdict == DRIVER_WAIT && change.is_accepted)
-		explain_pause(&change.flags, timeout_s, why);
-	else if (verdict != DRIVER_REFUSE)
-		*why = change.reply;
-	return verdict == DRIVER_DONE;
-}
-
-/*
- * The keeper refuses REQUEST_REARM (allow the next failover) until all its
- * conditions are met, which can take a moment, so the request is repeated.
- */
-static enum driver_verdict
-poll_rearm(void *context, struct why *why)
-{
-	struct record_change *change = context;
-
-	if (change->npolls++ % POLLS_PER_REQUEST == 0)
-		change->is_accepted =
-		    keeper_rearm(change->database, &change->reply);
-	if (!read_flags(change->database, &change->flags, why))
-		return DRIVER_REFUSE;
-	return change->is_accepted && !change->flags.is_spent ? DRIVER_DONE
-							      : DRIVER_WAIT;
+	return follow_change(
+	    (struct record_change){ .database = database,
+		.kind = is_paused ? CHANGE_PAUSE : CHANGE_RESUME },
+	    timeout_s, why);
 }
 
 bool
 follow_rearm(const char *database, unsigned timeout_s, struct why *why)
 {
-	struct record_change change = { .database = database };
-	enum driver_verdict verdict = driver_repeat(poll_rearm, &change,
-	    FOLLOW_POLL_MS, (int64_t)timeout_s * 1000, why);
-
-	if (verdict == DRIVER_WAIT && change.is_accepted)
-		why_set(why,
-		    "some keepers have not stored the change after %u s",
-		    timeout_s);
-	else if (verdict != DRIVER_REFUSE)
-		*why = change.reply;
-	return verdict == DRIVER_DONE;
+	return follow_change((struct record_change){ .database = database,
+				 .kind = CHANGE_REARM },
+	    timeout_s, why);
 }
 
 #define SURVEYS_MS  20000
 #define ANNOUNCE_MS 1500
-#define NODES_MAX   16
 
 struct seen {
-	char name[64];
 	/* Sequence number of the node's last check of its files. */
 	int64_t number;
 	unsigned nnew;
 };
 
-static struct seen *
-find_seen(struct seen seen[NODES_MAX], const struct status_node *node)
-{
-	const char *name = node->name;
-
-	for (unsigned i = 0; i < NODES_MAX; i++) {
-		if (seen[i].name[0] == '\0') {
-			snprintf(
-			    seen[i].name, sizeof(seen[i].name), "%.63s", name);
-			seen[i].number = node->survey;
-		}
-		if (strcmp(seen[i].name, name) == 0)
-			return &seen[i];
-	}
-	return NULL;
-}
-
 /* Returns true until the node has reported two new surveys, that is, two checks
  * of its configuration files.  The first may have started before the last
  * change of a file. */
 static bool
-is_waited_for(struct seen seen[NODES_MAX], const struct status_node *node)
+is_waited_for(GHashTable *seen, const struct status_node *node)
 {
-	struct seen *of;
-	int64_t number = node->survey;
+	struct seen *of = g_hash_table_lookup(seen, node->name);
 
 	if (!status_lookup_is_online(node) || !node->running ||
 	    !node->has.survey)
 		return false;
-	of = find_seen(seen, node);
-	if (of == NULL)
-		return false;
-	of->nnew += of->number != number;
-	of->number = number;
+	if (of == NULL) {
+		of = g_new0(struct seen, 1);
+		g_hash_table_insert(seen, g_strdup(node->name), of);
+	} else
+		of->nnew += of->number != node->survey;
+	of->number = node->survey;
 	return of->nnew < 2;
 }
 
 struct surveys {
 	const char *database;
-	struct seen seen[NODES_MAX];
+	GHashTable *seen; /* a struct seen for each node's name */
 	struct moment begun;
 	bool is_announced;
 };
@@ -327,8 +289,11 @@ poll_surveys(void *context, struct why *why)
 void
 follow_surveys(const char *database)
 {
-	struct surveys surveys = { .database = database,
-		.begun = moment_now() };
+	g_autoptr(GHashTable) seen =
+	    g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+	struct surveys surveys = {
+		.database = database, .seen = seen, .begun = moment_now()
+	};
 	struct why why;
 
 	progress_begin("waiting for the settings of all nodes");

@@ -20,7 +20,6 @@
 #include "backup/restore/restore_recovery.h"
 #include "backup/restore/restore_result.h"
 #include "backup/restore/restore_tablespaces.h"
-#include "backup/restore/restore_time.h"
 #include "backup/restore/restore_unpack.h"
 #include "backup/restore/restore_verify.h"
 #include "cli/arguments.h"
@@ -31,6 +30,7 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
+#include "cli/times.h"
 #include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/owner.h"
@@ -674,13 +674,12 @@ static void
 describe_beginning(const struct restore_state *state)
 {
 	const struct restore_order *order = &state->order;
-	char time[RESTORE_TIME_TEXT_MAX], age[RESTORE_TIME_TEXT_MAX];
+	char time[TIMES_TEXT_MAX], age[TIMES_TEXT_MAX];
 
 	if (order->has_time)
 		language_line(stdout, "Restoring %s to %s, which is %s ago",
-		    state->restore.resource.name,
-		    restore_time_text(order->time, time),
-		    restore_time_age(order->now_s - order->time.tv_sec, age));
+		    state->restore.resource.name, times_text(order->time, time),
+		    times_age(order->now_s - order->time.tv_sec, age));
 	if (state->progress.is_elsewhere)
 		language_line(stdout,
 		    "This restore was begun on %s, and is finished there.",
@@ -762,7 +761,7 @@ static bool
 parse_time(const struct arguments *arguments, struct restore_order *order,
     struct why *why)
 {
-	char text[RESTORE_TIME_TEXT_MAX];
+	char text[TIMES_TEXT_MAX];
 	struct timespec now;
 
 	clock_gettime(CLOCK_REALTIME, &now);
@@ -772,12 +771,12 @@ parse_time(const struct arguments *arguments, struct restore_order *order,
 		order->time.tv_sec = order->is_trial ? ++order->now_s : 0;
 		return true;
 	}
-	if (!restore_time_parse(arguments->end, now, &order->time, why))
+	if (!times_parse(arguments->end, now, &order->time, why))
 		return false;
 	arguments_mark_understood(arguments->end);
-	if (order->is_trial || !restore_time_is_relative(arguments->end))
+	if (order->is_trial || !times_is_relative(arguments->end))
 		return true;
-	(void)restore_time_text(order->time, text);
+	(void)times_text(order->time, text);
 	if (arguments->yes)
 		return why_fail(why,
 		    "a repeated command would mean another time: with --yes, give --to \"%s\"",
@@ -827,11 +826,10 @@ parse_order(const struct arguments *arguments, struct restore_order *ret_order,
 static void
 pin_order(const struct arguments *arguments, const struct restore_order *order)
 {
-	static char time[RESTORE_TIME_TEXT_MAX], path[PATH_MAX];
+	static char time[TIMES_TEXT_MAX], path[PATH_MAX];
 
 	if (arguments->end != NULL)
-		unfinished_pin(
-		    arguments->end, restore_time_text(order->time, time));
+		unfinished_pin(arguments->end, times_text(order->time, time));
 	if (strchr("/", order->directory[0]) == NULL &&
 	    realpath(order->directory, path) != NULL)
 		unfinished_pin(order->directory, path);

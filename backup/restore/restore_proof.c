@@ -16,7 +16,6 @@
 #include "backup/restore/restore_observe.h"
 #include "backup/restore/restore_recovery.h"
 #include "backup/restore/restore_result.h"
-#include "backup/restore/restore_time.h"
 #include "backup/restore/restore_unpack.h"
 #include "backup/restore/restore_verify.h"
 #include "backup/restore/restore_watch.h"
@@ -25,6 +24,7 @@
 #include "cli/interrupt.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
+#include "cli/times.h"
 #include "gauss/owner.h"
 #include "gauss/programs/server_stop.h"
 #include "lib/text.h"
@@ -347,7 +347,7 @@ restore_proof_trial(
     const struct restore_order *order, bool is_present, struct why *why)
 {
 	static struct proof proof;
-	char text[RESTORE_TIME_TEXT_MAX];
+	char text[TIMES_TEXT_MAX];
 
 	if (!driver_require_root(
 		_("a trial restore starts a server: run it as root"), why))
@@ -364,6 +364,6 @@ restore_proof_trial(
 	    "The trial has succeeded in %lld s: the backup %s and the archive restore %s to %s.\n",
 	    (long long)time(NULL) - order->now_s + 1,
 	    proof.restore.source.backup.id, proof.restore.resource.name,
-	    restore_time_text(order->time, text));
+	    times_text(order->time, text));
 	return true;
 }

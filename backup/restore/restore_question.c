@@ -6,9 +6,9 @@
 
 #include "backup/restore/decide_restore_plan.h"
 #include "backup/restore/restore_observe.h"
-#include "backup/restore/restore_time.h"
 #include "cli/driver.h"
 #include "cli/terminal/language.h"
+#include "cli/times.h"
 #include "lib/text.h"
 
 static const char *
@@ -146,9 +146,9 @@ print_basis(const struct restore_plan *plan)
 static const char *
 describe_waits(const struct restore_plan *plan, struct why *ret_waits)
 {
-	char down[RESTORE_TIME_TEXT_MAX], writes[RESTORE_TIME_TEXT_MAX];
+	char down[TIMES_TEXT_MAX], writes[TIMES_TEXT_MAX];
 
-	(void)restore_time_age(plan->down_s, down);
+	(void)times_age(plan->down_s, down);
 	if (plan->writes_s < 0)
 		why_set(ret_waits,
 		    "no database for about %s, and no writes until another node is back",
@@ -156,7 +156,7 @@ describe_waits(const struct restore_plan *plan, struct why *ret_waits)
 	else
 		why_set(ret_waits,
 		    "no database for about %s, and no writes for about %s",
-		    down, restore_time_age(plan->writes_s, writes));
+		    down, times_age(plan->writes_s, writes));
 	return ret_waits->text;
 }
 
@@ -237,7 +237,7 @@ static void
 add_data(const struct restore *restore, const struct restore_progress *progress,
     const char *last_commit, struct summary *summary)
 {
-	char time[RESTORE_TIME_TEXT_MAX];
+	char time[TIMES_TEXT_MAX];
 
 	if (last_commit[0] == '\0' && !restore->order.has_time)
 		summary_add(summary, "Data",
@@ -250,7 +250,7 @@ add_data(const struct restore *restore, const struct restore_progress *progress,
 		summary_add(summary, "Data", "all commits after %s are lost",
 		    last_commit[0] != '\0'
 			? last_commit
-			: restore_time_text(restore->order.time, time));
+			: times_text(restore->order.time, time));
 }
 
 void
@@ -259,7 +259,7 @@ restore_question_fill(const struct restore *restore,
     const char *last_commit, struct driver_question *question)
 {
 	struct summary *summary = &question->summary;
-	char time[RESTORE_TIME_TEXT_MAX], keeping[WHY_MAX / 2] = "";
+	char time[TIMES_TEXT_MAX], keeping[WHY_MAX / 2] = "";
 	struct why waits;
 
 	snprintf(question->text, sizeof(question->text),
@@ -271,7 +271,7 @@ restore_question_fill(const struct restore *restore,
 	if (restore->order.has_time)
 		summary_add(summary, "Action", "take %s back to %s",
 		    restore->resource.name,
-		    restore_time_text(restore->order.time, time));
+		    times_text(restore->order.time, time));
 	else
 		summary_add(summary, "Action", "replace %s with %s",
 		    restore->resource.name, restore->restored.datadir);

@@ -12,9 +12,9 @@
 
 #include "backup/restore/restore_observe.h"
 #include "backup/restore/restore_replay.h"
-#include "backup/restore/restore_time.h"
 #include "backup/restore/restore_verify.h"
 #include "cli/terminal/language.h"
+#include "cli/times.h"
 #include "gauss/files/small_file.h"
 #include "gauss/owner.h"
 #include "gauss/wal/wal_files.h"
@@ -84,7 +84,7 @@ parse_exact(const struct restore_target *target, const char *text)
 	if (clock == NULL || strpbrk(clock, "+-ZU") == NULL ||
 	    (strncmp(target->command, "cp ", 3) != 0 &&
 		fnmatch("/*bin/cp *", target->command, 0) != 0) ||
-	    !restore_time_parse(
+	    !times_parse(
 		text, (struct timespec){ target->time, 0 }, &time, NULL) ||
 	    time.tv_sec != target->time)
 		return 0;
@@ -389,7 +389,7 @@ take_cut(const struct wal_cut *cut, struct restore_result *result)
 	log->stop_s = cut->next_us / MILLION;
 	log->last_commit[0] = '\0';
 	if (cut->point.commit_us != 0)
-		(void)restore_time_text(commit, log->last_commit);
+		(void)times_text(commit, log->last_commit);
 	(void)wal_archive_name(
 	    (struct lsn){ cut->point.end.bytes - 1 }, log->last_wal);
 	if (log->first_wal[0] == '\0')

@@ -9,7 +9,7 @@
 #include "backup/backup_storage.h"
 #include "backup/decide_span.h"
 #include "backup/restore/restore_observe.h"
-#include "backup/restore/restore_time.h"
+#include "cli/times.h"
 #include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
@@ -163,7 +163,7 @@ name_spans(const struct restore *restore, const char *directory,
 {
 	const struct wal_ends_request request = { directory, facts.archive,
 		facts.last_restore_s, false };
-	char from[RESTORE_TIME_TEXT_MAX], until[RESTORE_TIME_TEXT_MAX];
+	char from[TIMES_TEXT_MAX], until[TIMES_TEXT_MAX];
 	struct backup_span near[2] = { { 0 } }, span = { 0 };
 	struct wal_ends ends;
 
@@ -179,8 +179,8 @@ name_spans(const struct restore *restore, const char *directory,
 		if (near[i].from_s != 0)
 			(void)text_append(ret_text, size, "%s%s .. %s",
 			    ret_text[0] != '\0' ? ", " : "",
-			    restore_time_seconds(near[i].from_s, from),
-			    restore_time_seconds(near[i].until_s, until));
+			    times_seconds(near[i].from_s, from),
+			    times_seconds(near[i].until_s, until));
 }
 
 static bool
@@ -188,12 +188,12 @@ explain(const struct restore *restore, const char *directory,
     const struct choice_facts *facts, const struct backup_choice *choice,
     struct why *why)
 {
-	char time[RESTORE_TIME_TEXT_MAX], then[RESTORE_TIME_TEXT_MAX];
-	char spans[4 * RESTORE_TIME_TEXT_MAX + 16];
+	char time[TIMES_TEXT_MAX], then[TIMES_TEXT_MAX];
+	char spans[4 * TIMES_TEXT_MAX + 16];
 
 	if (choice->verdict == CHOICE_MADE)
 		return true;
-	(void)restore_time_text(restore->order.time, time);
+	(void)times_text(restore->order.time, time);
 	name_spans(restore, directory, *facts, spans, sizeof(spans));
 	if (spans[0] == '\0')
 		return why_fail(why,
@@ -217,7 +217,7 @@ explain(const struct restore *restore, const char *directory,
 		    time, spans);
 	return why_fail(why,
 	    "no backup leads to %s, because none was made between the restore or promotion at %s and that time; the nearest times that can be restored are %s",
-	    time, restore_time_seconds(choice->restore_s, then), spans);
+	    time, times_seconds(choice->restore_s, then), spans);
 }
 
 static int64_t

@@ -17,10 +17,10 @@
 #include "backup/restore/restore_replay.h"
 #include "backup/restore/restore_result.h"
 #include "backup/restore/restore_tablespaces.h"
-#include "backup/restore/restore_time.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
+#include "cli/times.h"
 #include "gauss/decide_room.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/tablespaces.h"
@@ -41,12 +41,12 @@ static bool
 has_time(
     const struct instance *directory, const char *name, struct timespec time)
 {
-	char found[RESTORE_TIME_TEXT_MAX + 1], wanted[RESTORE_TIME_TEXT_MAX];
+	char found[TIMES_TEXT_MAX + 1], wanted[TIMES_TEXT_MAX];
 
 	if (owner_file_read(directory, name, found, sizeof(found)) < 0)
 		return false;
 	found[strcspn(found, "\n")] = '\0';
-	return strcmp(found, restore_time_utc(time, wanted)) == 0;
+	return strcmp(found, times_utc(time, wanted)) == 0;
 }
 
 bool
@@ -77,7 +77,7 @@ restore_unpack_is_pending(const struct restore *restore)
 bool
 restore_unpack_retire(const struct instance *present, struct why *why)
 {
-	char text[RESTORE_TIME_TEXT_MAX + 1];
+	char text[TIMES_TEXT_MAX + 1];
 	const ssize_t n = owner_file_read(present, TARGET, text, sizeof(text));
 	int error =
 	    n < 0 ? 0 : owner_file_write(present, RETIRED, text, (size_t)n);
@@ -300,9 +300,9 @@ static bool
 write_time(
     const struct instance *directory, struct timespec time, struct why *why)
 {
-	char utc[RESTORE_TIME_TEXT_MAX], text[RESTORE_TIME_TEXT_MAX + 1];
+	char utc[TIMES_TEXT_MAX], text[TIMES_TEXT_MAX + 1];
 
-	snprintf(text, sizeof(text), "%s\n", restore_time_utc(time, utc));
+	snprintf(text, sizeof(text), "%s\n", times_utc(time, utc));
 	return write_file(directory, TARGET, text, why);
 }
 
@@ -319,15 +319,14 @@ restore_unpack_note_time(const struct restore *restore, struct why *why)
 static bool
 write_target(const struct restore *restore, struct why *why)
 {
-	char time[RESTORE_TIME_TEXT_MAX], text[2 * BACKUP_PATH_MAX];
+	char time[TIMES_TEXT_MAX], text[2 * BACKUP_PATH_MAX];
 	const char *point = restore->order.point;
 
 	(void)owner_file_remove(&restore->restored, RESTORE_RESULT_LOG);
 	snprintf(text, sizeof(text),
 	    "restore_command = 'cp %s/%%f %%p'\nrecovery_target_%s = '%s'\n",
 	    restore->source.place.archive, point[0] != '\0' ? "name" : "time",
-	    point[0] != '\0' ? point
-			     : restore_time_text(restore->order.time, time));
+	    point[0] != '\0' ? point : times_text(restore->order.time, time));
 	return restore_replay_forget(&restore->restored, why) &&
 	       write_file(&restore->restored, "recovery.conf", text, why) &&
 	       write_time(&restore->restored, restore->order.time, why);
@@ -359,7 +358,7 @@ unpack(const struct restore *restore, const struct restore_layout *layout,
 {
 	enum { NFIXED = 12 };
 	const struct restore_source *source = &restore->source;
-	char time[RESTORE_TIME_TEXT_MAX];
+	char time[TIMES_TEXT_MAX];
 	const char *argv[NFIXED + RESTORE_OPTIONS_MAX + 1] = { "gs_probackup",
 		"restore", "-B", mirror, "--instance", source->place.instance,
 		"-i", source->backup.id, "-D", restore->restored.datadir,
@@ -376,8 +375,7 @@ unpack(const struct restore *restore, const struct restore_layout *layout,
 			   ? source->is_present_history
 			   : restore_unpack_complete_archive(restore);
 	output_line_format(stdout, "Unpacking the backup %s of %s into %s",
-	    source->backup.id,
-	    restore_time_seconds(source->backup.recovery_s, time),
+	    source->backup.id, times_seconds(source->backup.recovery_s, time),
 	    restore->restored.datadir);
 	(void)fflush(stdout);
 	return run_probackup(restore, argv, mirror, ret_is_damaged, why) &&

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <time.h>
@@ -145,19 +145,6 @@ report_file_open(const char *output, struct report_file *file, struct why *why)
 	return false;
 }
 
-static bool
-copy(const char *from, int to)
-{
-	int fd = open(from, O_RDONLY | O_CLOEXEC);
-	ssize_t n = -1;
-
-	while (fd >= 0 && (n = sendfile(to, fd, NULL, INT_MAX)) > 0)
-		continue;
-	if (fd >= 0)
-		close(fd);
-	return n == 0 && fsync(to) == 0;
-}
-
 /*
  * Packs the content, and replaces the report's file atomically. tar does not
  * write to the final path itself, because another user may own that directory
@@ -167,38 +154,29 @@ static bool
 report_file_write(const struct report_file *file, struct why *why)
 {
 	static struct run tool;
-	char packed[128];
+	g_autofree char *packed =
+	    g_build_filename(file->stage, "report.tar.gz", NULL);
+	g_autofree char *temporary =
+	    g_strconcat(".", file_base_name(file->stage), NULL);
 	const char *const argv[] = { "tar", "-czf", packed, "-C", file->stage,
 		file->name, NULL };
-	char temporary[128];
-	bool ok;
-	int fd;
+	g_autoptr(GMappedFile) archive = NULL;
 
-	snprintf(packed, sizeof(packed), "%s/report.tar.gz", file->stage);
-	snprintf(
-	    temporary, sizeof(temporary), ".%s", file_base_name(file->stage));
 	if (!tool_run_into(
 		argv, moment_after(moment_now(), PACK_MS), &tool, NULL, 0, why))
 		return false;
-	fd = openat(file->directory, temporary,
-	    O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-	if (fd < 0)
-		return fail(file->path, why);
-	ok = copy(packed, fd) &&
-	     renameat(file->directory, temporary, file->directory,
-		 file_base_name(file->path)) == 0;
-	if (!ok) {
-		(void)fail(file->path, why);
-		(void)unlinkat(file->directory, temporary, 0);
-	}
-	close(fd);
-	return ok;
+	archive = g_mapped_file_new(packed, false, NULL);
+	return (archive != NULL &&
+		   file_replace(file->directory, file_base_name(file->path),
+		       temporary, g_mapped_file_get_contents(archive),
+		       g_mapped_file_get_length(archive), 0600)) ||
+	       fail(file->path, why);
 }
 
 static void
 summarize(FILE *out, const struct remote_nodes *peers, struct time_span span)
 {
-	char from[TIME_SPAN_TEXT_MAX], to[TIME_SPAN_TEXT_MAX], line[1024];
+	char from[TIME_SPAN_TEXT_MAX], to[TIME_SPAN_TEXT_MAX];
 	bool is_complete = true;
 
 	language_print(out, "Logs from %s to %s\nNodes: %s",
@@ -213,9 +191,8 @@ summarize(FILE *out, const struct remote_nodes *peers, struct time_span span)
 
 		if (peer->why.text[0] == '\0')
 			continue;
-		snprintf(line, sizeof(line), _("Missing: %s: %s"), peer->name,
-		    peer->why.text);
-		output_line(out, line);
+		output_line_format(
+		    out, "Missing: %s: %s", peer->name, peer->why.text);
 		is_complete = false;
 	}
 	if (!is_complete)

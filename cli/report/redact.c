@@ -2,6 +2,7 @@
 #include "cli/report/redact.h"
 
 #include <ctype.h>
+#include <glib.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,15 +13,11 @@
 #include "lib/byte_order_mark.h"
 #include "lib/text.h"
 
-#define COUNT(table) (sizeof(table) / sizeof((table)[0]))
-
-#define COMMAND "_command"
 /*
  * This text occurs in the name of every node attribute that holds a queued
  * change of settings; see cli/settings/change_queue.h.
  */
-#define CHANGE        "-change-"
-#define CHANGE_DIGITS 8
+#define CHANGE "-change-"
 
 static const char *const keywords[] = {
 	/*
@@ -80,6 +77,7 @@ static const char *const keywords[] = {
 	"aes_decrypt",
 	"at or near",
 	"parameters: $",
+	NULL,
 };
 
 /*
@@ -97,111 +95,59 @@ static const char *const harmless[] = {
 	"password_notify",
 	"password_policy",
 	"password_reuse",
+	NULL,
 };
 
-/*
- * Returns the length of the table's entry with which the text begins, or 0. The
- * entries must be in lower case.
+static const char *const patterns[] = {
+	/* Corosync's key in corosync.conf. */
+	"^[ \\t]*key[: ]",
+	/* The value of a setting such as archive_command may follow.  A shell
+	 * command can contain a secret in any form. */
+	"(?i:_command(?=[ \\t]*+(\\z|[='\"\\\\\\x00]|to )))",
+	CHANGE "(?=[[:xdigit:]]{8})",
+	/* "://user:password@host" */
+	"://(?=[^ :]{0,1020}+:[^ @]{0,1020}+@)",
+	/* openGauss's tools take a password after -W. */
+	" -W",
+	NULL,
+};
+
+/* Returns a regular expression for the keywords and patterns, and for "more".
  */
-static size_t
-match(const char *const table[], size_t count, const char *text, size_t n)
+static GRegex *
+compile(const char *more)
 {
-	int first = tolower((unsigned char)text[0]);
+	/* Between \Q and \E, a text stands for itself. */
+	g_autofree char *words = g_strjoinv("\\E|\\Q", (char **)keywords);
+	g_autofree char *except = g_strjoinv("\\E|\\Q", (char **)harmless);
+	g_autofree char *others = g_strjoinv("|", (char **)patterns);
+	g_autofree char *all = g_strdup_printf(
+	    "(?i:(?!\\Q%s\\E)(?:\\Q%s\\E))|%s%s", except, words, others, more);
 
-	for (size_t i = 0; i < count; i++)
-		if (table[i][0] == first && strlen(table[i]) <= n &&
-		    strncasecmp(text, table[i], strlen(table[i])) == 0)
-			return strlen(table[i]);
-	return 0;
+	return g_regex_new(all, G_REGEX_RAW | G_REGEX_OPTIMIZE, 0, NULL);
 }
 
-static bool
-begins_keyword(const char *text, size_t n, const char *word)
-{
-	return strlen(word) <= n && memcmp(text, word, strlen(word)) == 0;
-}
-
-/* Returns true for "://user:password@host". */
-static bool
-is_login(const char *text, size_t n)
-{
-	bool has_colon = false;
-
-	if (!begins_keyword(text, n, "://"))
-		return false;
-	for (size_t i = 3; i < n && i < 1024 && text[i] != ' '; i++) {
-		if (text[i] == '@' && has_colon)
-			return true;
-		has_colon |= text[i] == ':';
-	}
-	return false;
-}
-
-/*
- * Returns true if the text begins with the "_command" of a name such as
- * archive_command, and the value may follow. Such a value is removed, because a
- * shell command can contain a secret in any form.
- */
-static bool
-is_command(const char *text, size_t n)
-{
-	size_t at = strlen(COMMAND);
-
-	if (n < at || text[0] != '_' || strncasecmp(text, COMMAND, at) != 0)
-		return false;
-	while (at < n && isblank((unsigned char)text[at]))
-		at++;
-	return at == n || strchr("='\"\\", text[at]) != NULL ||
-	       (n - at >= 3 && strncasecmp(text + at, "to ", 3) == 0);
-}
-
-static bool
-is_queued_change(const char *text, size_t n)
-{
-	size_t at = strlen(CHANGE);
-
-	if (!begins_keyword(text, n, CHANGE))
-		return false;
-	while (at < n && isxdigit((unsigned char)text[at]))
-		at++;
-	return at >= strlen(CHANGE) + CHANGE_DIGITS;
-}
-
-/* Returns the end of the first word that announces a secret, or NULL. */
+/* Returns the end of the first word that announces a secret, or NULL.  If the
+ * search fails, the whole text counts as secret. */
 static const char *
 find_secret_keyword(const char *text, size_t n)
 {
-	bool is_initdb =
+	static GRegex *usual, *for_initdb;
+	const bool is_initdb =
 	    memmem(text, n, "gs_initdb", strlen("gs_initdb")) != NULL;
-	size_t at = 0;
+	g_autoptr(GMatchInfo) found = NULL;
+	g_autoptr(GError) error = NULL;
+	int end = 0;
 
-	while (at < n && isblank((unsigned char)text[at]))
-		at++;
-	/* Corosync's key in corosync.conf. */
-	if (begins_keyword(text + at, n - at, "key:") ||
-	    begins_keyword(text + at, n - at, "key "))
-		return text + at + strlen("key:");
-	for (at = 0; at < n; at++) {
-		size_t length =
-		    match(keywords, COUNT(keywords), text + at, n - at);
-
-		if (length > 0 &&
-		    match(harmless, COUNT(harmless), text + at, n - at) == 0)
-			return text + at + length;
-		if (is_command(text + at, n - at))
-			return text + at + strlen(COMMAND);
-		if (is_queued_change(text + at, n - at))
-			return text + at + strlen(CHANGE);
-		/*
-		 * openGauss's tools take a password after -W, and gs_initdb
-		 * after -w.
-		 */
-		if (is_login(text + at, n - at) ||
-		    begins_keyword(text + at, n - at, " -W") ||
-		    (is_initdb && begins_keyword(text + at, n - at, " -w")))
-			return text + at + 3;
+	if (usual == NULL) {
+		usual = compile("");
+		for_initdb = compile("| -w");
 	}
-	return NULL;
+	if (!g_regex_match_full(is_initdb ? for_initdb : usual, text, (gssize)n,
+		0, 0, &found, &error))
+		return error != NULL ? text : NULL;
+	(void)g_match_info_fetch_pos(found, 0, NULL, &end);
+	return text + end;
 }
 
 #define SECRET_MIN 4
@@ -356,9 +302,9 @@ redact_learn_setting(
 }
 
 static void
-put(FILE *out, const char *begin, const char *end)
+put(GString *out, const char *begin, const char *end)
 {
-	(void)fwrite(begin, 1, (size_t)(end - begin), out);
+	g_string_append_len(out, begin, end - begin);
 }
 
 static const char *
@@ -418,7 +364,7 @@ has_suspect_pair(const char *begin, const char *value, const char *end)
  * the line may be cut earlier, at "value=".
  */
 static bool
-put_cut(FILE *out, const struct redact_known *known, const char *begin,
+put_cut(GString *out, const struct redact_known *known, const char *begin,
     const char *end)
 {
 	const char *cut = find_cut(known, begin, end);
@@ -429,7 +375,7 @@ put_cut(FILE *out, const struct redact_known *known, const char *begin,
 		cut = value;
 	put(out, begin, cut != NULL ? cut : end);
 	if (cut != NULL)
-		fputs(" " REDACT_MARK, out);
+		g_string_append(out, " " REDACT_MARK);
 	return cut != NULL;
 }
 
@@ -461,14 +407,15 @@ learn_line(struct redact_known *known, const char *at, const char *end)
 /* Writes a configuration file without its comments, which may contain a secret
  * in any form.  The lines keep their numbers. */
 static void
-put_conf(FILE *out, struct redact_known *known, const char *at, const char *end)
+put_conf(
+    GString *out, struct redact_known *known, const char *at, const char *end)
 {
 	while (at < end) {
 		const char *stop = find_or_end(at, end, '\n');
 
 		learn_line(known, at, stop);
 		(void)put_cut(out, known, at, find_or_end(at, stop, '#'));
-		fputc('\n', out);
+		g_string_append_c(out, '\n');
 		at = stop < end ? stop + 1 : end;
 	}
 }
@@ -496,7 +443,7 @@ is_server_syslog(const char *at, const char *end)
  * previous entry if it is indented, or if that entry began with a timestamp.
  */
 static void
-put_lines(FILE *out, const struct redact_known *known, const char *at,
+put_lines(GString *out, const struct redact_known *known, const char *at,
     const char *end, bool is_log)
 {
 	bool is_cut = false, had_time = false;
@@ -515,14 +462,14 @@ put_lines(FILE *out, const struct redact_known *known, const char *at,
 		is_cut |= is_log && is_server_syslog(at, stop);
 		if (!is_cut) {
 			is_cut = put_cut(out, known, at, stop);
-			fputc('\n', out);
+			g_string_append_c(out, '\n');
 		}
 		at = stop < end ? stop + 1 : end;
 	}
 }
 
 static void
-put_json(FILE *out, const struct redact_known *known, const char *at,
+put_json(GString *out, const struct redact_known *known, const char *at,
     const char *end)
 {
 	while (at < end) {
@@ -532,7 +479,7 @@ put_json(FILE *out, const struct redact_known *known, const char *at,
 			stop += *stop == '\\' && stop + 1 < end ? 2 : 1;
 		(void)put_cut(out, known, at, stop);
 		if (stop < end)
-			fputc(*stop++, out);
+			g_string_append_c(out, *stop++);
 		at = stop;
 	}
 }
@@ -740,7 +687,7 @@ learn_value(struct redact_known *known, struct text_span name,
  * the last attribute.
  */
 static const char *
-put_attributes(FILE *out, struct redact_known *known, const char *at,
+put_attributes(GString *out, struct redact_known *known, const char *at,
     const char *end, enum agent_kind agent)
 {
 	struct text_span parameter = attribute(at, end, "name");
@@ -757,7 +704,7 @@ put_attributes(FILE *out, struct redact_known *known, const char *at,
 			(is(name, "value") || is(name, "op-digest"))) ||
 		    is(name, "description") ||
 		    (!holds_names(name) && has_secret(value)))
-			fputs(REDACT_MARK, out);
+			g_string_append(out, REDACT_MARK);
 		else
 			put(out, value.at, value.at + value.n);
 		put(out, value.at + value.n, after(value, end));
@@ -766,15 +713,16 @@ put_attributes(FILE *out, struct redact_known *known, const char *at,
 }
 
 static void
-put_xml(FILE *out, struct redact_known *known, const char *at, const char *end)
+put_xml(
+    GString *out, struct redact_known *known, const char *at, const char *end)
 {
 	enum agent_kind agent = AGENT_OWN;
 
 	while (at < end) {
 		const char *stop;
 
-		if (end - at >= 4 && memcmp(at, "<!--", 4) == 0) {
-			stop = memmem(at, (size_t)(end - at), "-->", 3);
+		if (begins(at, end, "<!--")) {
+			stop = find_word(at, end, "-->");
 			at = stop != NULL ? stop + 3 : end;
 			continue;
 		}
@@ -791,42 +739,27 @@ put_xml(FILE *out, struct redact_known *known, const char *at, const char *end)
 }
 
 /*
- * Replaces each occurrence of the secret in the text. Returns the result, or
- * NULL, and frees the text if it has made a copy. A short secret is not masked
- * at the beginning of a longer word, because a reader could guess the secret
- * from the rest of that word.
+ * Replaces each occurrence of the secret in the text. A short secret is not
+ * masked at the beginning of a longer word, because a reader could guess the
+ * secret from the rest of that word.
  */
-static char *
-mask(char *text, size_t *n, const char *secret)
+static GString *
+mask(GString *text, const char *secret)
 {
-	const char *at = text, *end = text + *n, *found;
-	size_t length = strlen(secret);
-	char *copy = NULL;
-	FILE *out;
+	const char *at = text->str, *end = at + text->len, *found;
+	GString *out = g_string_sized_new(text->len);
 
-	if (memmem(text, *n, secret, length) == NULL)
-		return text;
-	out = open_memstream(&copy, n);
-	if (out == NULL) {
-		free(text);
-		return NULL;
-	}
-	while (
-	    (found = memmem(at, (size_t)(end - at), secret, length)) != NULL) {
+	while ((found = find_word(at, end, secret)) != NULL) {
 		put(out, at, found);
-		at = found + length;
-		fputs(length < SECRET_LONG && at < end &&
-			      isalpha((unsigned char)*at)
-			  ? secret
-			  : MASK,
-		    out);
+		at = found + strlen(secret);
+		g_string_append(
+		    out, strlen(secret) < SECRET_LONG && g_ascii_isalpha(*at)
+			     ? secret
+			     : MASK);
 	}
 	put(out, at, end);
-	free(text);
-	if (fclose(out) == 0)
-		return copy;
-	free(copy);
-	return NULL;
+	g_string_free(text, true);
+	return out;
 }
 
 /* Known secrets are masked last, because one of them may be a keyword such as
@@ -835,11 +768,8 @@ char *
 redact_text(struct redact_known *known, enum redact_format format,
     const char *text, size_t n, size_t *ret_n)
 {
-	char *copy = NULL;
-	FILE *out = open_memstream(&copy, ret_n);
+	GString *out = g_string_sized_new(n);
 
-	if (out == NULL)
-		return NULL;
 	if (format == REDACT_XML)
 		put_xml(out, known, text, text + n);
 	else if (format == REDACT_CONF)
@@ -848,11 +778,8 @@ redact_text(struct redact_known *known, enum redact_format format,
 		put_json(out, known, text, text + n);
 	else
 		put_lines(out, known, text, text + n, format == REDACT_LOG);
-	if (fclose(out) != 0) {
-		free(copy);
-		return NULL;
-	}
-	for (unsigned i = 0; i < known->n && copy != NULL; i++)
-		copy = mask(copy, ret_n, known->secrets[i]);
-	return copy;
+	for (unsigned i = 0; i < known->n; i++)
+		out = mask(out, known->secrets[i]);
+	*ret_n = out->len;
+	return g_string_free(out, false);
 }

@@ -55,8 +55,8 @@ void redact_learn(struct redact_known *known, const char *secret);
 void redact_learn_setting(
     struct redact_known *known, const char *name, const char *value);
 
-/* Returns a NUL-terminated copy without secrets, which the caller frees, or
- * NULL if memory is short. The text may contain NULs. */
+/* Returns a NUL-terminated copy without secrets, which the caller frees.
+ * The text may contain NULs. */
 char *redact_text(struct redact_known *known, enum redact_format format,
     const char *text, size_t n, size_t *ret_n);
 

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +13,7 @@
 
 #include "cli/cluster/cib.h"
 #include "cli/cluster/corosync_settings.h"
+#include "cli/files.h"
 #include "cli/report/report_part.h"
 #include "cli/settings/differences.h"
 #include "gauss/files/small_file.h"
@@ -201,8 +203,6 @@ add_database(struct report_part *part, const struct cib_database *database)
 		    database->name);
 }
 
-#define COUNT(table) (sizeof(table) / sizeof((table)[0]))
-
 /* The number of journal lines that fit into REPORT_PART_SOURCE_MAX. */
 #define JOURNAL_LINES 30000
 
@@ -339,16 +339,12 @@ add_journal(struct report_part *part, const struct journal *journal)
 static void
 add_corosync_log(struct report_part *part, const char *path)
 {
-	const char *slash = path == NULL ? NULL : strrchr(path, '/');
-	char directory[SETTINGS_VALUE_MAX], pattern[SETTINGS_VALUE_MAX + 1];
-	struct report_logs files = { "", directory, .patterns = { pattern } };
+	g_autofree char *directory = g_path_get_dirname(path);
+	g_autofree char *pattern = g_strconcat(file_base_name(path), "*", NULL);
+	const struct report_logs files = { "", directory,
+		.patterns = { pattern } };
 
-	if (slash == NULL)
-		return;
-	snprintf(
-	    directory, sizeof(directory), "%.*s", (int)(slash - path), path);
-	snprintf(pattern, sizeof(pattern), "%s*", slash + 1);
-	if (report_logs_add(part, &files) == 0)
+	if (strchr(path, '/') != NULL && report_logs_add(part, &files) == 0)
 		report_part_note(part, "%s: no such file", path);
 }
 
@@ -361,14 +357,15 @@ static void
 collect(struct report_part *part, const struct settings *corosync)
 {
 	const char *key = settings_find(corosync, "totem.key");
+	const char *log = settings_find(corosync, "logging.logfile");
 
 	redact_learn(&part->known, key != NULL ? key : "");
 	add_cib_and_databases(part);
 	(void)add_file(part, "/etc/corosync", "corosync.conf", REDACT_CONF);
-	for (size_t i = 0; i < COUNT(journals); i++)
+	for (size_t i = 0; i < G_N_ELEMENTS(journals); i++)
 		add_journal(part, &journals[i]);
-	add_corosync_log(part, settings_find(corosync, "logging.logfile"));
-	for (size_t i = 0; i < COUNT(logs); i++)
+	add_corosync_log(part, log != NULL ? log : "");
+	for (size_t i = 0; i < G_N_ELEMENTS(logs); i++)
 		if (report_logs_add(part, &logs[i]) == 0)
 			report_part_note(part, "%s/%s: no such file",
 			    logs[i].directory, logs[i].patterns[0]);
@@ -379,7 +376,7 @@ collect(struct report_part *part, const struct settings *corosync)
 	 */
 	if (setenv(DIFFERENCES_WITHOUT_VALUES, "1", 1) != 0)
 		part->error = errno;
-	for (size_t i = 0; i < COUNT(tools); i++)
+	for (size_t i = 0; i < G_N_ELEMENTS(tools); i++)
 		(void)add_tool(
 		    part, tools[i].name, tools[i].format, tools[i].argv);
 }

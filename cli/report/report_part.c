@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <fnmatch.h>
+#include <glib.h>
 #include <limits.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -66,17 +67,15 @@ void
 report_part_add(struct report_part *part, const char *name,
     enum redact_format format, const char *text, size_t n)
 {
-	char *copy = redact_text(&part->known, format, text, n, &n);
+	g_autofree char *copy = redact_text(&part->known, format, text, n, &n);
 	int fd = openat(part->directory, name,
 	    O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
 
-	errno = copy == NULL ? ENOMEM : fd < 0 ? errno : ENOSPC;
-	if ((copy == NULL || fd < 0 || write(fd, copy, n) != (ssize_t)n) &&
-	    part->error == 0)
+	errno = fd < 0 ? errno : ENOSPC;
+	if ((fd < 0 || write(fd, copy, n) != (ssize_t)n) && part->error == 0)
 		part->error = errno;
 	if (fd >= 0)
 		close(fd);
-	free(copy);
 }
 
 void
@@ -131,7 +130,6 @@ report_part_add_run(struct report_part *part, const char *name,
 	return ok ? output : NULL;
 }
 
-#define FILES_MAX 256
 /*
  * At most this much of a log file is searched, because it is read into memory.
  */
@@ -140,12 +138,6 @@ report_part_add_run(struct report_part *part, const char *name,
 struct file {
 	char name[NAME_MAX + 1];
 	time_t written;
-};
-
-struct file_listing {
-	unsigned nmatches, n;
-	bool is_cut;
-	struct file files[FILES_MAX + 1]; /* the newest first */
 };
 
 static bool
@@ -157,30 +149,28 @@ matches(const struct report_logs *logs, const char *name)
 	return false;
 }
 
-static void
-insert(struct file_listing *listing, const char *name, time_t written)
+static int
+compare_newest_first(const void *a, const void *b)
 {
-	unsigned at = listing->n;
+	const struct file *first = a, *second = b;
 
-	for (; at > 0 && listing->files[at - 1].written < written; at--)
-		listing->files[at] = listing->files[at - 1];
-	TEXT_COPY(listing->files[at].name, name);
-	listing->files[at].written = written;
-	if (listing->n < FILES_MAX)
-		listing->n++;
-	else
-		listing->is_cut = true;
+	return (first->written < second->written) -
+	       (first->written > second->written);
 }
 
-static void
-list(const struct report_logs *logs, time_t from, struct file_listing *listing)
+/* Appends a struct file for each log that was written since "from".  Returns
+ * how many files match, including older ones. */
+static unsigned
+list(const struct report_logs *logs, time_t from, GArray *files)
 {
 	DIR *directory = opendir(logs->directory);
 	const struct dirent *entry;
+	unsigned nmatches = 0;
+	struct file file;
 	struct stat st;
 
 	if (directory == NULL)
-		return;
+		return 0;
 	while ((entry = readdir(directory)) != NULL) {
 		if (!matches(logs, entry->d_name) ||
 		    fstatat(dirfd(directory), entry->d_name, &st,
@@ -188,24 +178,25 @@ list(const struct report_logs *logs, time_t from, struct file_listing *listing)
 		    !S_ISREG(st.st_mode) ||
 		    (logs->is_public && (st.st_uid != 0 || st.st_nlink != 1)))
 			continue;
-		listing->nmatches++;
-		if (st.st_mtime >= from)
-			insert(listing, entry->d_name, st.st_mtime);
+		nmatches++;
+		TEXT_COPY(file.name, entry->d_name);
+		file.written = st.st_mtime;
+		if (file.written >= from)
+			g_array_append_val(files, file);
 	}
 	closedir(directory);
+	g_array_sort(files, compare_newest_first);
+	return nmatches;
 }
 
 /* Opens a log file. Returns the descriptor or -errno. */
 static int
 open_log(const struct report_logs *logs, const char *name)
 {
-	char path[PATH_MAX];
+	g_autofree char *path = g_build_filename(logs->directory, name, NULL);
 	struct owner_euid guise;
 	int fd;
 
-	if (snprintf(path, sizeof(path), "%s/%s", logs->directory, name) >=
-	    (int)sizeof(path))
-		return -ENAMETOOLONG;
 	if (logs->owner != NULL && !owner_euid_switch(logs->owner, &guise))
 		return -errno;
 	fd = small_file_open(path, O_RDONLY | O_NOFOLLOW);
@@ -263,17 +254,14 @@ static void
 add_server_entries(struct report_part *part, const char *name,
     const char *line_prefix, char *text, size_t n)
 {
-	char *copy = server_entries_copy(text, n, line_prefix, &n);
+	g_autofree char *copy = server_entries_copy(text, n, line_prefix, &n);
 
-	if (copy == NULL)
-		part->error = ENOMEM;
-	else if (n == 0)
+	if (n == 0)
 		report_part_note(part,
 		    "%s: left out, because no entry matches log_line_prefix",
 		    name);
 	else
 		report_part_add(part, name, REDACT_LOG, copy, n);
-	free(copy);
 }
 
 /*
@@ -318,26 +306,25 @@ add_file(struct report_part *part, const struct report_logs *logs,
 unsigned
 report_logs_add(struct report_part *part, const struct report_logs *logs)
 {
-	static struct file_listing listing;
+	g_autoptr(GArray) files =
+	    g_array_new(false, false, sizeof(struct file));
 	size_t left = REPORT_PART_SOURCE_MAX;
 	struct owner_euid guise;
-	unsigned i = 0;
-	char *text;
+	unsigned i = 0, nmatches;
+	g_autofree char *text = g_try_malloc(READ_MAX + 1);
 
-	memset(&listing, 0, sizeof(listing));
 	if (logs->owner != NULL && !owner_euid_switch(logs->owner, &guise))
 		return 0;
-	list(logs, part->span.from, &listing);
+	nmatches = list(logs, part->span.from, files);
 	if (logs->owner != NULL)
 		owner_euid_restore(&guise);
-	text = malloc(READ_MAX + 1);
-	while (text != NULL && i < listing.n && left > 0 &&
+	while (text != NULL && i < files->len && left > 0 &&
 	       !report_part_is_over(part))
-		left = add_file(part, logs, &listing.files[i++], text, left);
-	free(text);
-	if (i < listing.n || left == 0 || listing.is_cut)
+		left = add_file(part, logs,
+		    &g_array_index(files, struct file, i++), text, left);
+	if (i < files->len || left == 0)
 		report_part_note(part,
 		    "%s/%s: older entries exceed the limit of size or time: choose a shorter time span",
 		    logs->directory, logs->patterns[0]);
-	return listing.nmatches;
+	return nmatches;
 }

@@ -139,8 +139,8 @@ fetch(struct remote_node *peer, const char *directory)
 
 	if (!part_transfer_await_peer(
 		&peer->transfer, moment_after(started_at, JOIN_MS))) {
-		why_set(&peer->why,
-		    "no answer: the node or its keeper is down, or has a release before 0.5.0");
+		why_set(
+		    &peer->why, "no answer: the node or its keeper is down");
 		return;
 	}
 	snprintf(path, sizeof(path), "%s/.part", directory);

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/report/server_entries.h"
 
-#include <stdio.h>
-#include <stdlib.h>
+#include <glib.h>
 #include <string.h>
 
 #include "cli/report/redact.h"
@@ -28,16 +27,16 @@ static const char *const phrases[] = { "could not open", "could not read",
 	"duplicate key", "syntax error" };
 
 static void
-put_phrases(const char *message, FILE *out)
+put_phrases(const char *message, GString *out)
 {
-	fputs(REDACT_MARK, out);
+	g_string_append(out, REDACT_MARK);
 	for (size_t i = 0; i < sizeof(phrases) / sizeof(phrases[0]); i++)
 		if (strstr(message, phrases[i]) != NULL)
-			fprintf(out, " [%s]", phrases[i]);
+			g_string_append_printf(out, " [%s]", phrases[i]);
 }
 
 static void
-put_entry(const struct log_line *line, bool may_be_session, FILE *out)
+put_entry(const struct log_line *line, bool may_be_session, GString *out)
 {
 	char masked[2048];
 
@@ -45,20 +44,20 @@ put_entry(const struct log_line *line, bool may_be_session, FILE *out)
 	if (line->level < LOG_LEVEL_LOG ||
 	    strstr(line->text, LABEL_END) < line->label)
 		return;
-	(void)fwrite(line->text, 1, (size_t)(line->message - line->text), out);
+	g_string_append_len(out, line->text, line->message - line->text);
 	/* SQL cannot raise a PANIC, but exit_on_error makes its errors FATAL.
 	 */
 	if (may_be_session && line->level != LOG_LEVEL_PANIC) {
 		put_phrases(line->message, out);
 	} else {
 		log_excerpt_mask(line->message, masked, sizeof(masked));
-		fputs(masked, out);
+		g_string_append(out, masked);
 	}
-	fputc('\n', out);
+	g_string_append_c(out, '\n');
 }
 
 static void
-put_entries(char *text, const char *prefix, FILE *out)
+put_entries(char *text, const char *prefix, GString *out)
 {
 	/* Without a database or a user, every entry may be a session's. */
 	bool is_anonymous =
@@ -80,19 +79,14 @@ put_entries(char *text, const char *prefix, FILE *out)
 char *
 server_entries_copy(char *text, size_t n, const char *prefix, size_t *ret_n)
 {
-	char *copy = NULL;
-	FILE *out = open_memstream(&copy, ret_n);
+	GString *out = g_string_new("");
 
-	if (out == NULL)
-		return NULL;
 	/* A power cut can leave zeros in the middle of a log. */
 	for (size_t i = 0; i < n; i++)
 		if (text[i] == '\0')
 			text[i] = '\n';
 	text[n] = '\0';
 	put_entries(text, prefix, out);
-	if (fclose(out) == 0)
-		return copy;
-	free(copy);
-	return NULL;
+	*ret_n = out->len;
+	return g_string_free(out, false);
 }

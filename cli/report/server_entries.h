@@ -15,8 +15,8 @@
 #include <stddef.h>
 
 /*
- * Returns a NUL-terminated copy, which the caller frees, or NULL if memory is
- * short.  prefix is the value of log_line_prefix.  Overwrites the n bytes of
+ * Returns a NUL-terminated copy, which the caller frees.
+ *  prefix is the value of log_line_prefix.  Overwrites the n bytes of
  * `text` and the one after them.
  */
 char *server_entries_copy(

@@ -2,80 +2,51 @@
 #include "cli/report/time_span.h"
 
 #include <ctype.h>
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/times.h"
 #include "lib/why.h"
 
 #define DAY_S 86400
-
-/*
- * Parses a number of at most ndigits digits. Returns the text after it, or
- * NULL.
- */
-static const char *
-parse_number(const char *text, size_t ndigits, time_t *ret_number)
-{
-	size_t n = strspn(text, "0123456789");
-
-	if (n == 0 || n > ndigits)
-		return NULL;
-	*ret_number = (time_t)strtoll(text, NULL, 10);
-	return text + n;
-}
 
 static bool
 parse_duration(const char *text, time_t *ret_seconds)
 {
 	static const char units[] = "smhd";
 	static const time_t seconds[] = { 1, 60, 3600, DAY_S };
-	const char *unit = parse_number(text, 6, ret_seconds);
+	char *unit;
 
-	if (unit == NULL || strlen(unit) != 1 || strchr(units, *unit) == NULL)
+	if (!g_regex_match_simple("^\\d{1,6}[smhd]\\z", text, G_REGEX_RAW, 0))
 		return false;
+	*ret_seconds = strtol(text, &unit, 10);
 	*ret_seconds *= seconds[strchr(units, *unit) - units];
 	return *ret_seconds > 0;
 }
 
+/* A day without a time stands for its beginning. */
 static bool
-parse_time(const char *text, time_t now, time_t *ret_time)
+parse_time(const char *option, const char *text, time_t now, time_t *ret_time,
+    struct why *why)
 {
-	static const char *const formats[] = { "%Y-%m-%d %H:%M:%S",
-		"%Y-%m-%dT%H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%dT%H:%M",
-		"%Y-%m-%d", "%H:%M:%S", "%H:%M" };
-	const char *end;
-	struct tm today;
+	g_autofree char *midnight = g_strconcat(text, " 00:00", NULL);
+	const struct timespec present = { now, 0 };
+	struct timespec time;
+	guint64 seconds;
 
-	if (text[0] == '@') {
-		end = parse_number(text + 1, 10, ret_time);
-		return end != NULL && *end == '\0';
-	}
-	if (localtime_r(&now, &today) == NULL)
-		return false;
-	for (size_t i = 0; i < sizeof(formats) / sizeof(formats[0]); i++) {
-		struct tm tm = { .tm_year = today.tm_year,
-			.tm_mon = today.tm_mon,
-			.tm_mday = today.tm_mday,
-			.tm_isdst = -1 };
-		int day;
-
-		end = strptime(text, formats[i], &tm);
-		if (end == NULL || *end != '\0')
-			continue;
-		/* mktime() would turn February 30 into a day in March. */
-		day = tm.tm_mday;
-		*ret_time = mktime(&tm);
-		return *ret_time >= 0 && tm.tm_mday == day;
-	}
-	return false;
-}
-
-static bool
-refuse_time(const char *option, const char *text, struct why *why)
-{
-	return why_fail(why,
-	    "%s takes a time such as \"2026-12-25 18:30\" or 18:30, not \"%.64s\"",
-	    option, text);
+	if (text[0] == '@' && g_ascii_string_to_unsigned(
+				  text + 1, 10, 0, 9999999999, &seconds, NULL))
+		*ret_time = (time_t)seconds;
+	else if (times_parse(text, present, &time, NULL) ||
+		 (text[0] != '\0' &&
+		     times_parse(midnight, present, &time, NULL)))
+		*ret_time = time.tv_sec;
+	else
+		return why_fail(why,
+		    "%s takes a time such as \"2026-12-25 18:30\" or 18:30, not \"%.64s\"",
+		    option, text);
+	return true;
 }
 
 bool
@@ -91,11 +62,11 @@ time_span_parse(const char *since, const char *from, const char *to, time_t now,
 		return why_fail(why,
 		    "--since takes a duration such as 30m, 2h or 7d, not \"%.64s\"",
 		    since);
-	if (to != NULL && !parse_time(to, now, &span.to))
-		return refuse_time("--to", to, why);
+	if (to != NULL && !parse_time("--to", to, now, &span.to, why))
+		return false;
 	span.from = span.to > duration ? span.to - duration : 0;
-	if (from != NULL && !parse_time(from, now, &span.from))
-		return refuse_time("--from", from, why);
+	if (from != NULL && !parse_time("--from", from, now, &span.from, why))
+		return false;
 	if (span.from > span.to)
 		return why_fail(why, "--from is %s",
 		    to != NULL ? _("later than --to") : _("in the future"));
@@ -120,17 +91,17 @@ time_span_text(time_t when, char ret_text[TIME_SPAN_TEXT_MAX])
  * put other fields before it.
  */
 #define PREFIX_MAX 64
-#define DAY_S      86400
+#define WITH_YEAR  "2999-99-99?99:99:99"
 
 /*
  * Returns true if the text begins with the pattern, in which 9 matches a digit,
  * and ? any character.
  */
 static bool
-fits(const char *text, size_t n, const char *pattern)
+fits(const char *text, const char *pattern)
 {
 	for (size_t i = 0; pattern[i] != '\0'; i++)
-		if (i == n ||
+		if (text[i] == '\0' ||
 		    (pattern[i] == '9'
 			    ? !isdigit((unsigned char)text[i])
 			    : pattern[i] != '?' && pattern[i] != text[i]))
@@ -138,46 +109,24 @@ fits(const char *text, size_t n, const char *pattern)
 	return true;
 }
 
-static int
-two_digits(const char *text)
-{
-	return (isdigit((unsigned char)text[0]) ? (text[0] - '0') * 10 : 0) +
-	       text[1] - '0';
-}
-
-static void
-parse_clock(const char *text, struct tm *tm)
-{
-	tm->tm_mday = two_digits(text);
-	tm->tm_hour = two_digits(text + 3);
-	tm->tm_min = two_digits(text + 6);
-	tm->tm_sec = two_digits(text + 9);
-}
-
 /* Parses the timestamp of a log line. tm_year is 0 if it has no year. */
 static bool
 parse(const char *line, size_t n, struct tm *ret_tm)
 {
-	static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
+	char text[PREFIX_MAX + sizeof(WITH_YEAR)] = "";
 
 	*ret_tm = (struct tm){ .tm_isdst = -1 };
 	if (n == 0 || isspace((unsigned char)line[0]))
 		return false;
-	if (fits(line, n, "??? ?9 99:99:99"))
-		for (size_t month = 0; month < 12; month++)
-			if (memcmp(line, months + 3 * month, 3) == 0) {
-				ret_tm->tm_mon = (int)month;
-				parse_clock(line + 4, ret_tm);
-				return true;
-			}
-	for (size_t i = 0; i < n && i < PREFIX_MAX; i++)
-		if (fits(line + i, n - i, "2999-99-99?99:99:99")) {
-			ret_tm->tm_year = two_digits(line + i) * 100 +
-					  two_digits(line + i + 2) - 1900;
-			ret_tm->tm_mon = two_digits(line + i + 5) - 1;
-			parse_clock(line + i + 8, ret_tm);
-			return true;
-		}
+	memcpy(text, line, MIN(n, sizeof(text) - 1));
+	if (fits(text, "??? ?9 99:99:99") &&
+	    strptime(text, "%b %d %T", ret_tm) != NULL)
+		return true;
+	for (size_t i = 0; i < PREFIX_MAX; i++)
+		if (fits(text + i, WITH_YEAR))
+			return strptime(text + i, "%F", ret_tm) != NULL &&
+			       strptime(text + i + strlen("2999-99-99?"), "%T",
+				   ret_tm) != NULL;
 	return false;
 }
 

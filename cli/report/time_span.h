@@ -19,8 +19,8 @@ struct time_span {
 
 /*
  * Parses the options for the time span; each is NULL if not given. "since" is
- * like "30m", "2h" or "7d". "from" and "to" are like "2026-12-25 18:30",
- * optionally with seconds or without the time; or "18:30" for today; or "@" and
+ * like "30m", "2h" or "7d". "from" and "to" are times as in times.h,
+ * or days, or "@" and
  * seconds since 1970. By default the span is one day long.
  */
 bool time_span_parse(const char *since, const char *from, const char *to,

@@ -9,11 +9,10 @@
  * without it.
  */
 #include <errno.h>
-#include <fcntl.h>
+#include <glib-unix.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -29,7 +28,6 @@
 
 /* The first descriptor from systemd; see sd_listen_fds(3). */
 #define SOCKETS_FROM    3
-#define SOCKETS_MAX     16
 #define CONNECTIONS_MAX 500 /* below the usual limit of 1024 descriptors */
 /*
  * When all CONNECTIONS_MAX slots are in use, a new connection from a host that
@@ -43,53 +41,66 @@
 #define RETRY_MS    100
 
 struct health_connection {
-	int fd; /* -1: unused */
+	int fd;
 	struct in6_addr source;
-	struct moment until;
+	guint watch, timer; /* its sources in the main loop */
 	size_t nrequest;
 	char request[HTTP_REQUEST_MAX];
 	char *response; /* NULL while the request is received */
-	size_t nresponse, nsent;
+	size_t nsent;
 };
 
-static struct health_connection connections[CONNECTIONS_MAX];
+static GQueue connections; /* the oldest first */
 static const char *default_database;
+
+static gboolean proceed(int fd, GIOCondition condition, void *context);
+static gboolean expire(void *context);
+
+static void
+stop_watching(const struct health_connection *connection)
+{
+	g_source_remove(connection->watch);
+	g_source_remove(connection->timer);
+}
+
+static void
+watch(struct health_connection *connection, GIOCondition condition,
+    unsigned timeout_ms)
+{
+	connection->watch =
+	    g_unix_fd_add(connection->fd, condition, proceed, connection);
+	connection->timer = g_timeout_add(timeout_ms, expire, connection);
+}
 
 static void
 close_connection(struct health_connection *connection)
 {
+	stop_watching(connection);
 	close(connection->fd);
-	free(connection->response);
-	connection->fd = -1;
-	connection->response = NULL;
+	g_queue_remove(&connections, connection);
+	g_free(connection->response);
+	g_free(connection);
 }
 
 static void
 send_response(struct health_connection *connection)
 {
-	ssize_t n =
-	    send(connection->fd, connection->response + connection->nsent,
-		connection->nresponse - connection->nsent, MSG_NOSIGNAL);
+	const char *rest = connection->response + connection->nsent;
+	ssize_t n = send(connection->fd, rest, strlen(rest), MSG_NOSIGNAL);
 
-	if (n < 0 && (errno == EAGAIN || errno == EINTR))
-		return;
-	if (n > 0)
-		connection->nsent += (size_t)n;
-	if (n < 0 || connection->nsent == connection->nresponse)
+	if (n < 0 ? errno != EAGAIN && errno != EINTR : rest[n] == '\0')
 		close_connection(connection);
+	else if (n > 0)
+		connection->nsent += (size_t)n;
 }
 
 static void
 respond(struct health_connection *connection, const char *request)
 {
-	connection->response =
-	    health_respond(request, default_database, &connection->nresponse);
-	connection->nsent = 0;
-	connection->until = moment_after(moment_now(), RESPONSE_MS);
-	if (connection->response != NULL)
-		send_response(connection);
-	else
-		close_connection(connection);
+	connection->response = health_respond(request, default_database);
+	stop_watching(connection);
+	watch(connection, G_IO_OUT, RESPONSE_MS);
+	send_response(connection);
 }
 
 static void
@@ -114,75 +125,62 @@ receive(struct health_connection *connection)
 		respond(connection, "");
 }
 
-static void
-proceed(struct health_connection *connection)
+static gboolean
+proceed(int fd, GIOCondition condition, void *context)
 {
+	struct health_connection *connection = context;
+
+	(void)fd;
+	(void)condition;
 	if (connection->response == NULL)
 		receive(connection);
 	else
 		send_response(connection);
+	return G_SOURCE_CONTINUE;
 }
 
-static void
-expire(struct health_connection *connection)
+static gboolean
+expire(void *context)
 {
+	struct health_connection *connection = context;
+
 	if (connection->response == NULL)
 		respond(connection, "");
 	else
 		close_connection(connection);
-}
-
-static bool
-is_older(const struct health_connection *a, const struct health_connection *b)
-{
-	if ((a->response == NULL) != (b->response == NULL))
-		return a->response == NULL;
-	return a->until.ms < b->until.ms;
+	return G_SOURCE_REMOVE;
 }
 
 /*
- * Returns true if the connection is open and comes from the address "source",
- * or from any host if "source" is NULL.
+ * Closes the oldest connection that has not sent its request yet or, if all
+ * have, the oldest one. If the host "source" has its SHARE, only its
+ * connections are considered; it may be NULL.
  */
-static bool
-is_open_from(
-    const struct health_connection *connection, const struct in6_addr *source)
+static void
+make_room(const struct in6_addr *source)
 {
-	return connection->fd >= 0 &&
-	       (source == NULL ||
-		   memcmp(&connection->source, source, sizeof(*source)) == 0);
-}
-
-/*
- * Closes the oldest connection from the address "source" that has not sent its
- * request yet or, if all have, the oldest one. Returns the freed slot, or NULL
- * if no connection is open.
- */
-static struct health_connection *
-close_oldest_idle(const struct in6_addr *source)
-{
+	g_autoptr(GPtrArray) all = g_ptr_array_new(), own = g_ptr_array_new();
+	const GPtrArray *candidates;
 	struct health_connection *oldest = NULL;
 
-	for (size_t i = 0; i < CONNECTIONS_MAX; i++)
-		if (is_open_from(&connections[i], source) &&
-		    (oldest == NULL || is_older(&connections[i], oldest)))
-			oldest = &connections[i];
+	for (const GList *at = connections.head; at != NULL; at = at->next) {
+		struct health_connection *connection = at->data;
+
+		g_ptr_array_add(all, connection);
+		if (source != NULL &&
+		    IN6_ARE_ADDR_EQUAL(&connection->source, source))
+			g_ptr_array_add(own, connection);
+	}
+	candidates = own->len >= SHARE ? own : all;
+	for (unsigned i = 0; i < candidates->len; i++) {
+		struct health_connection *next = candidates->pdata[i];
+
+		if (oldest == NULL ||
+		    (oldest->response != NULL && next->response == NULL))
+			oldest = next;
+	}
 	if (oldest != NULL)
 		close_connection(oldest);
-	return oldest;
-}
-
-static struct health_connection *
-find_slot(const struct in6_addr *source)
-{
-	unsigned nown = 0;
-
-	for (size_t i = 0; i < CONNECTIONS_MAX; i++) {
-		if (connections[i].fd < 0)
-			return &connections[i];
-		nown += is_open_from(&connections[i], source);
-	}
-	return close_oldest_idle(nown >= SHARE ? source : NULL);
 }
 
 /* Returns the client's address.  An IPv4 address fills the first four bytes. */
@@ -208,24 +206,24 @@ source_of(int fd)
 static void
 open_connection(int fd)
 {
-	const struct in6_addr source = source_of(fd);
-	struct health_connection *connection = find_slot(&source);
+	struct health_connection *connection =
+	    g_new0(struct health_connection, 1);
 
-	if (connection == NULL) {
-		close(fd);
-		return;
-	}
 	connection->fd = fd;
-	connection->source = source;
-	connection->until = moment_after(moment_now(), REQUEST_MS);
-	connection->nrequest = 0;
+	connection->source = source_of(fd);
+	if (connections.length == CONNECTIONS_MAX)
+		make_room(&connection->source);
+	g_queue_push_tail(&connections, connection);
+	watch(connection, G_IO_IN, REQUEST_MS);
 	/* The request has usually arrived with the connection. */
 	receive(connection);
 }
 
-static void
-accept_waiting(int listener)
+static gboolean
+accept_waiting(int listener, GIOCondition condition, void *unused)
 {
+	(void)condition;
+	(void)unused;
 	for (int i = 0; i < ACCEPTS_MAX; i++) {
 		int fd =
 		    accept4(listener, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
@@ -234,49 +232,14 @@ accept_waiting(int listener)
 			open_connection(fd);
 		else if (errno == EMFILE || errno == ENFILE ||
 			 errno == ENOBUFS || errno == ENOMEM) {
-			if (close_oldest_idle(NULL) == NULL)
+			if (connections.length == 0)
 				(void)poll(NULL, 0, RETRY_MS);
-			return;
+			make_room(NULL);
+			break;
 		} else if (errno == EAGAIN)
-			return;
+			break;
 	}
-}
-
-/*
- * Fills in the descriptors for poll(). Returns the time until the next
- * connection expires, or -1 if none is open.
- */
-static int
-fill_poll_set(struct pollfd *fds)
-{
-	struct moment now = moment_now();
-	int64_t least = -1;
-
-	for (size_t i = 0; i < CONNECTIONS_MAX; i++) {
-		const struct health_connection *connection = &connections[i];
-		int64_t left = moment_left_ms(connection->until, now);
-
-		fds[i].fd = connection->fd;
-		fds[i].events = connection->response == NULL ? POLLIN : POLLOUT;
-		if (connection->fd >= 0 && (least < 0 || left < least))
-			least = left;
-	}
-	return (int)least;
-}
-
-static void
-serve(const struct pollfd *fds)
-{
-	for (size_t i = 0; i < CONNECTIONS_MAX; i++) {
-		struct health_connection *connection = &connections[i];
-
-		if (connection->fd < 0)
-			continue;
-		if (fds[i].revents != 0)
-			proceed(connection);
-		else if (moment_left_ms(connection->until, moment_now()) == 0)
-			expire(connection);
-	}
+	return G_SOURCE_CONTINUE;
 }
 
 /* Returns the number of listening sockets from systemd, or 0 if the process was
@@ -286,7 +249,7 @@ count_listeners(void)
 {
 	const char *pid = getenv("LISTEN_PID"), *count = getenv("LISTEN_FDS");
 	socklen_t size = sizeof(int);
-	int listens = 0, n;
+	int listens = 0;
 
 	if (pid == NULL || count == NULL ||
 	    strtol(pid, NULL, 10) != (long)getpid() ||
@@ -294,51 +257,21 @@ count_listeners(void)
 		&size) != 0 ||
 	    listens == 0)
 		return 0;
-	n = (int)strtol(count, NULL, 10);
-	return n < SOCKETS_MAX ? n : SOCKETS_MAX;
+	return (int)strtol(count, NULL, 10);
 }
 
 /* Sets TCP_USER_TIMEOUT, which accepted connections inherit.  Otherwise the
  * kernel would keep a response that the client does not read, even after
  * close(). */
 static void
-prepare_listener(int listener)
+listen_on(int listener)
 {
 	const unsigned int timeout_ms = RESPONSE_MS;
 
-	(void)fcntl(listener, F_SETFL, O_NONBLOCK);
+	(void)g_unix_set_fd_nonblocking(listener, true, NULL);
 	(void)setsockopt(listener, IPPROTO_TCP, TCP_USER_TIMEOUT, &timeout_ms,
 	    sizeof(timeout_ms));
-}
-
-/* Serves connections in an endless loop. Returns only if poll() fails. */
-static void
-run_server(int nsockets, const char *database)
-{
-	static struct pollfd fds[CONNECTIONS_MAX + SOCKETS_MAX];
-	struct pollfd *listeners = &fds[CONNECTIONS_MAX];
-
-	default_database = database;
-	for (size_t i = 0; i < CONNECTIONS_MAX; i++)
-		connections[i].fd = -1;
-	for (int i = 0; i < nsockets; i++) {
-		listeners[i].fd = SOCKETS_FROM + i;
-		listeners[i].events = POLLIN;
-		prepare_listener(listeners[i].fd);
-	}
-	for (;;) {
-		int n = poll(fds, CONNECTIONS_MAX + (nfds_t)nsockets,
-		    fill_poll_set(fds));
-
-		if (n < 0 && errno != EINTR)
-			return;
-		if (n < 0)
-			continue;
-		serve(fds);
-		for (int i = 0; i < nsockets; i++)
-			if (listeners[i].revents != 0)
-				accept_waiting(listeners[i].fd);
-	}
+	(void)g_unix_fd_add(listener, G_IO_IN, accept_waiting, NULL);
 }
 
 /*
@@ -368,43 +301,27 @@ read_request(char *text, size_t size)
 	return strlen(text) == n;
 }
 
-static int
-serve_one(const char *database)
-{
-	static char text[HTTP_REQUEST_MAX];
-	size_t size;
-	char *response = health_respond(
-	    read_request(text, sizeof(text)) ? text : "", database, &size);
-
-	if (response == NULL)
-		return 1;
-	fwrite(response, 1, size, stdout);
-	free(response);
-	return 0;
-}
-
-static int
-serve_all(int nsockets, const char *database)
-{
-	struct why why;
-
-	run_server(nsockets, database);
-	why_set(&why, "cannot wait for connections: %s", strerror(errno));
-	return output_failure(&why);
-}
-
 int
 command_health(const struct arguments *arguments)
 {
-	int nsockets = count_listeners();
+	static char text[HTTP_REQUEST_MAX];
+	const int nsockets = count_listeners();
+	g_autofree char *response = NULL;
 	struct why why;
 
+	default_database = arguments->operand;
+	for (int i = 0; i < nsockets; i++)
+		listen_on(SOCKETS_FROM + i);
 	if (nsockets > 0)
-		return serve_all(nsockets, arguments->operand);
-	if (!isatty(STDIN_FILENO))
-		return serve_one(arguments->operand);
-	why_set(&why,
-	    "health reads a load balancer's HTTP request from standard input, such as \"GET /primary HTTP/1.0\" and an empty line");
-	(void)output_failure(&why);
-	return STATUS_USAGE;
+		g_main_loop_run(g_main_loop_new(NULL, false));
+	if (isatty(STDIN_FILENO)) {
+		why_set(&why,
+		    "health reads a load balancer's HTTP request from standard input, such as \"GET /primary HTTP/1.0\" and an empty line");
+		(void)output_failure(&why);
+		return STATUS_USAGE;
+	}
+	response = health_respond(
+	    read_request(text, sizeof(text)) ? text : "", default_database);
+	fputs(response, stdout);
+	return 0;
 }

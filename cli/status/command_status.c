@@ -4,13 +4,10 @@
  * keeper and print its reply.
  */
 #include <errno.h>
-#include <fcntl.h>
-#include <limits.h>
-#include <signal.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -192,8 +189,6 @@ show(const struct arguments *arguments, struct keeper_status *before,
 static int
 watch(const struct arguments *arguments)
 {
-	const struct timespec pause = { WATCH_MS / 1000,
-		WATCH_MS % 1000 * 1000000L };
 	struct keeper_status before = { 0 };
 	struct table_layout layout = status_table_layout();
 	struct why why;
@@ -203,56 +198,44 @@ watch(const struct arguments *arguments)
 			(void)output_failure(&why);
 		if (fflush(stdout) != 0)
 			return 1;
-		(void)nanosleep(&pause, NULL);
+		g_usleep(WATCH_MS * 1000);
 	}
 }
 
+/* Prints the constraints that "pcs resource move" and "ban" have left. */
 static void
-print_leftover(const struct cib_leftover *leftover, FILE *out)
+print_leftovers(const struct cib *cib, const char *database)
 {
-	struct why left, line;
+	for (unsigned i = 0; i < cib->nleftovers; i++) {
+		struct why left;
 
-	decide_leftover_describe(leftover, &left);
-	why_set(&line, "%.300s: run pcs resource clear %s", left.text,
-	    leftover->what);
-	output_line(out, line.text);
+		if (!decide_leftover_is_of(cib, &cib->leftovers[i], database))
+			continue;
+		decide_leftover_describe(&cib->leftovers[i], &left);
+		output_line_format(stdout, "%.300s: run pcs resource clear %s",
+		    left.text, cib->leftovers[i].what);
+	}
 }
 
-/* Prints the constraints that "pcs resource move" and "ban" have left.  Prints
- * nothing if Pacemaker does not answer in time. */
+/* Prints what only Pacemaker's configuration tells, or nothing if Pacemaker
+ * does not answer in time. */
 static void
-print_leftovers(const struct keeper_status *status, FILE *out)
+print_configured(const struct keeper_status *status)
 {
 	const struct cib *cib = read_cib();
-	const struct status_database *database = status->databases;
+	const struct status_database *database;
 
 	if (cib == NULL)
 		return;
-	for (; database != NULL; database = database->next)
-		for (unsigned i = 0; i < cib->nleftovers; i++)
-			if (decide_leftover_is_of(
-				cib, &cib->leftovers[i], database->name))
-				print_leftover(&cib->leftovers[i], out);
-}
-
-static void
-print_upgrades(const struct keeper_status *status, FILE *out)
-{
-	const struct cib *cib = read_cib();
-	const struct status_database *database = status->databases;
-
-	for (; cib != NULL && database != NULL; database = database->next)
-		upgrade_cluster_print_status(cib, database->name, out);
-}
-
-static void
-print_stopped(FILE *out)
-{
-	const struct cib *cib = read_cib();
-
-	for (unsigned i = 0; cib != NULL && i < cib->ndatabases; i++)
+	for (database = status->databases; database != NULL;
+	     database = database->next)
+		print_leftovers(cib, database->name);
+	for (database = status->databases; database != NULL;
+	     database = database->next)
+		upgrade_cluster_print_status(cib, database->name, stdout);
+	for (unsigned i = 0; i < cib->ndatabases; i++)
 		if (cib->databases[i].is_disabled && !unfinished_has("restore"))
-			output_line_format(out,
+			output_line_format(stdout,
 			    "%s was stopped on purpose: gaussha start %s starts it",
 			    cib->databases[i].name, cib->databases[i].name);
 }
@@ -281,9 +264,7 @@ command_status(const struct arguments *arguments)
 		return fail_with_unfinished(arguments, &why);
 	if (!arguments->json) {
 		(void)fflush(stdout);
-		print_leftovers(&shown, stdout);
-		print_upgrades(&shown, stdout);
-		print_stopped(stdout);
+		print_configured(&shown);
 		unfinished_print(stdout);
 	}
 	keeper_status_free(&shown);
@@ -312,121 +293,48 @@ command_history(const struct arguments *arguments)
 	return 0;
 }
 
-/* The file of gaussha metrics --output.  It is written under a temporary name
- * in the same directory and then renamed, so that a collector never reads an
- * incomplete file. */
-struct metrics_file {
-	const char *path;
-	char temporary[PATH_MAX];
-	int directory;
-	FILE *file;
-};
-
+/* Replaces the file atomically, so that a collector never reads a part of it.
+ */
 static bool
-fail(const char *path, struct why *why)
+write_metrics(const char *path, const char *text, struct why *why)
 {
-	return why_fail(why, "%s: %s", path, strerror(errno));
-}
+	g_autofree char *temporary = g_strconcat(path, ".new", NULL);
+	int directory = file_open_directory(path);
+	bool ok;
 
-static bool
-fail_at_directory(const char *path, struct why *why)
-{
-	if (errno != ELOOP)
-		return fail(path, why);
-	return why_fail(why,
-	    "%s: a directory above it is a symbolic link that another user may have created: use the path without the link",
-	    path);
-}
-
-static bool
-open_output(const char *path, struct metrics_file *output, struct why *why)
-{
-	const char *name;
-	int fd;
-
-	output->path = path;
-	if (snprintf(output->temporary, sizeof(output->temporary), "%s.new",
-		path) >= (int)sizeof(output->temporary)) {
-		errno = ENAMETOOLONG;
-		return fail("--output", why);
-	}
-	output->directory = file_open_directory(path);
-	if (output->directory < 0)
-		return fail_at_directory(output->temporary, why);
-	name = file_base_name(output->temporary);
-	/* The collector may own the directory, and could have placed a link
-	 * to another file there.  O_EXCL after unlink() always creates a new
-	 * file. */
-	(void)unlinkat(output->directory, name, 0);
-	fd = openat(output->directory, name,
-	    O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
-	if (fd < 0)
-		return fail(output->temporary, why);
-	/* The collector must be able to read the file, regardless of the umask.
-	 */
-	(void)fchmod(fd, 0644);
-	output->file = fdopen(fd, "w");
-	if (output->file != NULL)
-		return true;
-	close(fd);
-	return fail(output->temporary, why);
-}
-
-static bool
-rename_output(struct metrics_file *output, struct why *why)
-{
-	const char *name = file_base_name(output->temporary);
-	bool ok = ferror(output->file) == 0;
-
-	if (fclose(output->file) == 0 && ok &&
-	    renameat(output->directory, name, output->directory,
-		file_base_name(output->path)) == 0)
-		return true;
-	(void)fail(output->path, why);
-	(void)unlinkat(output->directory, name, 0);
-	return false;
+	if (directory < 0 && errno == ELOOP)
+		return why_fail(why,
+		    "%s: a directory above it is a symbolic link that another user may have created: use the path without the link",
+		    temporary);
+	if (directory < 0)
+		return why_fail(why, "%s: %s", temporary, strerror(errno));
+	ok = file_replace(directory, file_base_name(path),
+		 file_base_name(temporary), text, strlen(text), 0644) ||
+	     why_fail(why, "%s: %s", path, strerror(errno));
+	close(directory);
+	return ok;
 }
 
 /*
- * Writes the metrics file even if the keeper does not answer, because the
+ * Writes the file of --output even if the keeper does not answer, because the
  * values in the previous file would otherwise look current.
  */
-static int
-write_metrics_file(const char *path, const struct keeper_status *status,
-    const struct why *error)
-{
-	struct metrics_file output;
-	struct why why;
-
-	if (!open_output(path, &output, &why))
-		return output_failure(&why);
-	if (status != NULL)
-		metrics_text_print(status, output.file);
-	else
-		metrics_text_print_silence(output.file);
-	if (!rename_output(&output, &why))
-		return output_failure(&why);
-	return status != NULL ? 0 : output_failure(error);
-}
-
 int
 command_metrics(const struct arguments *arguments)
 {
 	struct keeper_status status;
 	struct why why;
-	bool has_status = inquiry_status(arguments->operand, &status, &why);
-	int exit_status = 0;
+	bool ok = inquiry_status(arguments->operand, &status, &why);
+	g_autofree char *text = NULL;
 
-	if (has_status && has_left_cluster(&status))
+	if (ok && has_left_cluster(&status))
 		status.databases = NULL;
-	if (arguments->output[0] != '\0')
-		exit_status = write_metrics_file(
-		    arguments->output, has_status ? &status : NULL, &why);
-	else if (has_status)
-		metrics_text_print(&status, stdout);
-	else
-		exit_status = output_failure(&why);
-	if (has_status)
+	text = metrics_text(ok ? &status : NULL);
+	if (ok)
 		keeper_status_free(&status);
-	return exit_status;
+	if (arguments->output[0] != '\0')
+		ok = write_metrics(arguments->output, text, &why) && ok;
+	else if (ok)
+		fputs(text, stdout);
+	return ok ? 0 : output_failure(&why);
 }

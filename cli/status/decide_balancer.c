@@ -3,88 +3,61 @@
 
 #include <string.h>
 
+/* What a node can offer. */
+enum service {
+	HAS_KEEPER = 1 << 0,
+	RUNS = 1 << 1,
+	WRITES = 1 << 2,
+	SYNCHRONOUS = 1 << 3,
+	ASYNCHRONOUS = 1 << 4,
+	STANDBY_LEADER = 1 << 5,
+	READS = SYNCHRONOUS | ASYNCHRONOUS,
+};
+
+static const struct {
+	const char *path;
+	unsigned services; /* one of these is enough */
+} endpoints[] = {
+	{ "/", WRITES },
+	{ "/primary", WRITES },
+	{ "/master", WRITES },
+	{ "/leader", WRITES },
+	{ "/read-write", WRITES },
+	{ "/replica", READS },
+	{ "/read-only", WRITES | READS },
+	{ "/sync", SYNCHRONOUS },
+	{ "/synchronous", SYNCHRONOUS },
+	{ "/read-only-sync", WRITES | SYNCHRONOUS },
+	{ "/async", ASYNCHRONOUS },
+	{ "/asynchronous", ASYNCHRONOUS },
+	{ "/standby-leader", STANDBY_LEADER },
+	{ "/health", RUNS },
+	{ "/readiness", WRITES | READS },
+	{ "/liveness", HAS_KEEPER },
+	{ "/patroni", HAS_KEEPER },
+	/* This row is used only if the keeper's status has no nodes to list. */
+	{ "/cluster", RUNS },
+};
+
 /*
  * A primary counts only while it holds its lease, because otherwise another
  * node may already have been promoted.
  */
-static bool
-serves_writes(const struct balancer_facts *facts)
+static unsigned
+services_of(const struct balancer_facts *facts)
 {
-	return facts->answers && facts->is_primary && facts->has_lease;
-}
+	unsigned services = facts->keeper_answers ? HAS_KEEPER : 0;
 
-static bool
-serves_reads(const struct balancer_facts *facts)
-{
-	return facts->answers && !facts->is_primary && !facts->is_inconsistent;
+	if (!facts->answers)
+		return services;
+	if (facts->is_primary && facts->has_lease)
+		services |= WRITES;
+	if (!facts->is_primary && !facts->is_inconsistent) {
+		services |= facts->is_synchronous ? SYNCHRONOUS : ASYNCHRONOUS;
+		services |= facts->is_leader ? STANDBY_LEADER : 0;
+	}
+	return services | RUNS;
 }
-
-static bool
-serves_either(const struct balancer_facts *facts)
-{
-	return serves_writes(facts) || serves_reads(facts);
-}
-
-static bool
-is_synchronous(const struct balancer_facts *facts)
-{
-	return serves_reads(facts) && facts->is_synchronous;
-}
-
-static bool
-is_asynchronous(const struct balancer_facts *facts)
-{
-	return serves_reads(facts) && !facts->is_synchronous;
-}
-
-static bool
-is_synchronous_or_primary(const struct balancer_facts *facts)
-{
-	return serves_writes(facts) || is_synchronous(facts);
-}
-
-static bool
-runs(const struct balancer_facts *facts)
-{
-	return facts->answers;
-}
-
-static bool
-has_keeper(const struct balancer_facts *facts)
-{
-	return facts->keeper_answers;
-}
-
-static bool
-is_standby_leader(const struct balancer_facts *facts)
-{
-	return serves_reads(facts) && facts->is_leader;
-}
-
-static const struct {
-	const char *path;
-	bool (*holds)(const struct balancer_facts *facts);
-} endpoints[] = {
-	{ "/", serves_writes },
-	{ "/primary", serves_writes },
-	{ "/master", serves_writes },
-	{ "/leader", serves_writes },
-	{ "/read-write", serves_writes },
-	{ "/replica", serves_reads },
-	{ "/read-only", serves_either },
-	{ "/sync", is_synchronous },
-	{ "/synchronous", is_synchronous },
-	{ "/read-only-sync", is_synchronous_or_primary },
-	{ "/async", is_asynchronous },
-	{ "/asynchronous", is_asynchronous },
-	{ "/standby-leader", is_standby_leader },
-	{ "/health", runs },
-	{ "/readiness", serves_either },
-	{ "/liveness", has_keeper },
-	{ "/patroni", has_keeper },
-	/* This row is used only if the keeper's status has no nodes to list. */
-	{ "/cluster", runs },
-};
 
 static bool
 is_new_enough(
@@ -103,7 +76,8 @@ decide_balancer(const char *path, const struct balancer_limits *limits,
 {
 	for (size_t i = 0; i < sizeof(endpoints) / sizeof(endpoints[0]); i++)
 		if (strcmp(endpoints[i].path, path) == 0)
-			return endpoints[i].holds(facts) &&
+			return (endpoints[i].services & services_of(facts)) !=
+					   0 &&
 				       is_new_enough(limits, facts)
 				   ? BALANCER_YES
 				   : BALANCER_NO;

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/status/health_http.h"
 
-#include <ctype.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "cli/cluster/inquiry.h"
 #include "cli/cluster/status_lookup.h"
@@ -13,6 +12,7 @@
 #include "cli/status/metrics_text.h"
 #include "lib/json.h"
 #include "lib/moment.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 bool
@@ -22,109 +22,69 @@ http_request_is_whole(const char *text, size_t n)
 	       memmem(text, n, "\n\n", 2) != NULL;
 }
 
-/* Copies the token at *text, and advances *text past it and the following
- * blank. */
-static bool
-next_token(const char **text, char *ret_token, size_t size)
-{
-	size_t n = strcspn(*text, " \r\n");
-
-	if (n == 0 || n >= size)
-		return false;
-	memcpy(ret_token, *text, n);
-	ret_token[n] = '\0';
-	*text += n + ((*text)[n] == ' ');
-	return true;
-}
-
 /* Parses a size as PostgreSQL and Patroni write it: 1024, 100kB, 16MB, 1GB. */
 static bool
 parse_size(const char *text, uint64_t *ret_bytes)
 {
-	static const struct {
-		const char *name;
-		unsigned shift;
-	} units[] = { { "", 0 }, { "B", 0 }, { "kB", 10 }, { "MB", 20 },
-		{ "GB", 30 }, { "TB", 40 } };
-	uint64_t value = 0;
+	static const char *const units[] = { "B", "kB", "MB", "GB", "TB" };
+	const size_t n = strspn(text, "0123456789");
+	g_autofree char *digits = g_strndup(text, n);
+	guint64 value;
 
-	if (!isdigit((unsigned char)*text))
-		return false;
-	for (; isdigit((unsigned char)*text); text++) {
-		if (value > UINT32_MAX)
-			return false;
-		value = value * 10 + (uint64_t)(*text - '0');
-	}
-	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++)
-		if (strcasecmp(text, units[i].name) == 0 &&
-		    value <= UINT64_MAX >> units[i].shift) {
-			*ret_bytes = value << units[i].shift;
+	for (unsigned i = 0; i < G_N_ELEMENTS(units); i++)
+		if ((text[n] == '\0' ||
+			g_ascii_strcasecmp(text + n, units[i]) == 0) &&
+		    g_ascii_string_to_unsigned(
+			digits, 10, 0, UINT64_MAX >> 10 * i, &value, NULL)) {
+			*ret_bytes = value << 10 * i;
 			return true;
 		}
 	return false;
-}
-
-/* Parses a WAL position. Some clients write its slash as %2F. */
-static bool
-parse_lsn(const char *text, struct lsn *ret_lsn)
-{
-	const char *slash = strcasestr(text, "%2F");
-	char plain[LSN_TEXT_MAX];
-
-	if (slash == NULL)
-		return lsn_parse(text, ret_lsn);
-	return (size_t)snprintf(plain, sizeof(plain), "%.*s/%s",
-		   (int)(slash - text), text, slash + 3) < sizeof(plain) &&
-	       lsn_parse(plain, ret_lsn);
 }
 
 /* Ignores other parameters, such as Patroni's tags. */
 static bool
 parse_parameter(const char *parameter, struct http_request *request)
 {
-	if (strncmp(parameter, "lag=", 4) == 0) {
+	if (g_str_has_prefix(parameter, "lag=")) {
 		request->limits.has_lag = true;
 		return parse_size(parameter + 4, &request->limits.lag);
 	}
-	if (strncmp(parameter, "lsn=", 4) == 0)
-		return parse_lsn(parameter + 4, &request->limits.lsn);
-	if (strncmp(parameter, "database=", 9) == 0) {
-		if (strlen(parameter + 9) >= sizeof(request->database))
-			return false;
-		strcpy(request->database, parameter + 9);
+	if (g_str_has_prefix(parameter, "lsn=")) {
+		/* Some clients write the slash as %2F. */
+		g_autofree char *lsn =
+		    g_uri_unescape_string(parameter + 4, NULL);
+
+		return lsn != NULL && lsn_parse(lsn, &request->limits.lsn);
 	}
-	return true;
+	return !g_str_has_prefix(parameter, "database=") ||
+	       TEXT_COPY(request->database, parameter + 9) <
+		   (int)sizeof(request->database);
 }
 
 int
 http_request_read(const char *text, struct http_request *ret_request)
 {
-	char method[16], target[512];
-	char *query, *next;
+	static const char *const methods[] = { "GET", "HEAD", "OPTIONS", NULL };
+	g_auto(GStrv) words = g_strsplit(text, " ", 3);
+	char *query;
 
 	memset(ret_request, 0, sizeof(*ret_request));
-	if (!next_token(&text, method, sizeof(method)) ||
-	    !next_token(&text, target, sizeof(target)) || target[0] != '/' ||
-	    strncmp(text, "HTTP/1.", 7) != 0)
+	if (!g_regex_match_simple(
+		"^[^ \\r\\n]{1,15} /[^ \\r\\n]{0,510} HTTP/1\\.", text,
+		G_REGEX_RAW, 0))
 		return HTTP_BAD_REQUEST;
-	if (strcmp(method, "GET") != 0 && strcmp(method, "HEAD") != 0 &&
-	    strcmp(method, "OPTIONS") != 0)
+	if (!g_strv_contains(methods, words[0]))
 		return HTTP_METHOD_NOT_ALLOWED;
-	ret_request->wants_body = method[0] == 'G';
-	ret_request->wants_length = method[0] != 'O';
-	query = target + strcspn(target, "?");
-	if (*query != '\0')
-		*query++ = '\0';
-	if (strlen(target) >= sizeof(ret_request->path))
+	ret_request->wants_body = words[0][0] == 'G';
+	ret_request->wants_length = words[0][0] != 'O';
+	query = words[1];
+	if (TEXT_COPY(ret_request->path, strsep(&query, "?")) >=
+	    (int)sizeof(ret_request->path))
 		return HTTP_BAD_REQUEST;
-	strcpy(ret_request->path, target);
-	for (; *query != '\0'; query = next) {
-		next = query + strcspn(query, "&");
-		if (*next != '\0')
-			*next++ = '\0';
-		if (!parse_parameter(query, ret_request))
+	while (query != NULL)
+		if (!parse_parameter(strsep(&query, "&"), ret_request))
 			return HTTP_BAD_REQUEST;
-	}
 	return 0;
 }
 
@@ -194,21 +154,20 @@ reason_phrase(int status)
 	}
 }
 
-static void
-respond(FILE *out, int status, const char *type, const char *body,
+static char *
+respond(int status, const char *type, const char *body,
     const struct http_request *request)
 {
-	size_t length = request->wants_length ? strlen(body) : 0;
-
-	fprintf(out,
+	return g_strdup_printf(
 	    "HTTP/1.0 %d %s\r\nContent-Type: %s\r\nContent-Length: %zu\r\n"
 	    "Cache-Control: no-store\r\nConnection: close\r\n\r\n%s",
-	    status, reason_phrase(status), type, length,
+	    status, reason_phrase(status), type,
+	    request->wants_length ? strlen(body) : 0,
 	    request->wants_body ? body : "");
 }
 
-static void
-respond_json(FILE *out, int status, const struct http_request *request,
+static char *
+respond_json(int status, const struct http_request *request,
     const struct status_database *database, const struct status_node *node,
     const struct balancer_facts *facts, const struct why *why)
 {
@@ -229,7 +188,7 @@ respond_json(FILE *out, int status, const struct http_request *request,
 		json_text(&json, "error", why->text);
 	json_close(&json, '}');
 	text[json.ok ? json.n : 0] = '\0';
-	respond(out, status, "application/json", text, request);
+	return respond(status, "application/json", text, request);
 }
 
 static const char *
@@ -271,9 +230,9 @@ add_member(struct json *json, const struct status_database *database,
  * Responds to /cluster with the list of nodes in Patroni's format. Their
  * addresses are omitted, because this port requires no password.
  */
-static void
-respond_cluster(FILE *out, const struct http_request *request,
-    const struct status_database *database)
+static char *
+respond_cluster(
+    const struct http_request *request, const struct status_database *database)
 {
 	char text[8192];
 	struct json json = json_begin(text, sizeof(text) - 1);
@@ -287,43 +246,11 @@ respond_cluster(FILE *out, const struct http_request *request,
 	json_close(&json, ']');
 	json_close(&json, '}');
 	text[json.ok ? json.n : 0] = '\0';
-	respond(out, BALANCER_YES, "application/json", text, request);
+	return respond(BALANCER_YES, "application/json", text, request);
 }
 
-/* Returns the text of the metrics, or NULL if memory is short. */
 static char *
-render_metrics(const struct health_status *status)
-{
-	char *text = NULL;
-	size_t size;
-	FILE *metrics = open_memstream(&text, &size);
-
-	if (metrics == NULL)
-		return NULL;
-	if (status->keeper_answers)
-		metrics_text_print(&status->reply, metrics);
-	else
-		metrics_text_print_silence(metrics);
-	if (fclose(metrics) == 0)
-		return text;
-	free(text);
-	return NULL;
-}
-
-static void
-respond_metrics(
-    FILE *out, struct health_status *status, const struct http_request *request)
-{
-	if (status->metrics == NULL)
-		status->metrics = render_metrics(status);
-	if (status->metrics != NULL)
-		respond(out, BALANCER_YES,
-		    "text/plain; version=0.0.4; charset=utf-8", status->metrics,
-		    request);
-}
-
-static void
-respond_state(FILE *out, const struct health_status *status,
+respond_state(const struct health_status *status,
     const struct http_request *request, const char *name)
 {
 	const struct status_database *database = NULL;
@@ -334,38 +261,33 @@ respond_state(FILE *out, const struct health_status *status,
 	facts.keeper_answers = status->keeper_answers;
 	if (facts.keeper_answers)
 		database = status_lookup_database(&status->reply, name, &why);
-	if (database != NULL && strcmp(request->path, "/cluster") == 0) {
-		respond_cluster(out, request, database);
-		return;
-	}
+	if (database != NULL && strcmp(request->path, "/cluster") == 0)
+		return respond_cluster(request, database);
 	if (database != NULL)
 		node = status_lookup_node_by_id(database, status->reply.node);
 	if (node != NULL)
 		find_facts(database, node, &facts);
-	respond_json(out,
+	return respond_json(
 	    decide_balancer(request->path, &request->limits, &facts), request,
 	    database, node, &facts, &why);
 }
 
 char *
-health_respond(const char *text, const char *database, size_t *ret_size)
+health_respond(const char *text, const char *database)
 {
-	struct http_request request = { 0 };
+	struct http_request request;
 	int error = http_request_read(text, &request);
-	char *response = NULL;
-	FILE *out = open_memstream(&response, ret_size);
+	struct health_status *status;
 
-	if (out == NULL)
-		return NULL;
 	if (error != 0)
-		respond(out, error, "text/plain", "", &request);
-	else if (strcmp(request.path, "/metrics") == 0)
-		respond_metrics(out, get_status(), &request);
-	else
-		respond_state(out, get_status(), &request,
+		return respond(error, "text/plain", "", &request);
+	status = get_status();
+	if (strcmp(request.path, "/metrics") != 0)
+		return respond_state(status, &request,
 		    request.database[0] != '\0' ? request.database : database);
-	if (fclose(out) == 0)
-		return response;
-	free(response);
-	return NULL;
+	if (status->metrics == NULL)
+		status->metrics = metrics_text(
+		    status->keeper_answers ? &status->reply : NULL);
+	return respond(BALANCER_YES, "text/plain; version=0.0.4; charset=utf-8",
+	    status->metrics, &request);
 }

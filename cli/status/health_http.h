@@ -37,10 +37,8 @@ int http_request_read(const char *text, struct http_request *ret_request);
 /*
  * Returns the HTTP response to a request, after waiting for the keeper's
  * status. "request" is "" if it was incomplete. "database" is used if the
- * request names none, and may be "". The caller frees the response, which is
- * NULL if memory is short.
+ * request names none, and may be "". The caller frees the response.
  */
-char *health_respond(
-    const char *request, const char *database, size_t *ret_size);
+char *health_respond(const char *request, const char *database);
 
 #endif

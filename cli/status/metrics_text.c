@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/status/metrics_text.h"
 
+#include <glib.h>
 #include <inttypes.h>
 #include <stddef.h>
 #include <string.h>
@@ -62,63 +63,27 @@ last_loss_unreported(const struct point *point, int64_t *ret_value)
 }
 
 static bool
-region_lag(const struct point *point, int64_t *ret_value)
-{
-	*ret_value = point->database->region.lag_ms / 1000;
-	return point->database->region.has.lag_ms;
-}
-
-static bool
 node_online(const struct point *point, int64_t *ret_value)
 {
 	*ret_value = status_lookup_is_online(point->node);
 	return true;
 }
 
-/* Parses "1 of 2".  Fails if the node's quorum device pings no gateways. */
-static bool
-parse_gateways(const struct point *point, int *ret_answering, int *ret_all)
-{
-	return status_lookup_is_online(point->node) &&
-	       sscanf(point->node->gateway, "%3d of %3d", ret_answering,
-		   ret_all) == 2;
-}
-
+/* These two parse "1 of 2", and fail if the node's quorum device pings no
+ * gateways. */
 static bool
 node_gateways(const struct point *point, int64_t *ret_value)
 {
-	int answering, all;
-
-	if (!parse_gateways(point, &answering, &all))
-		return false;
-	*ret_value = all;
-	return true;
+	return sscanf(point->node->gateway, "%*3d of %3" SCNd64, ret_value) ==
+	       1;
 }
 
 static bool
 node_gateways_answering(const struct point *point, int64_t *ret_value)
 {
-	int answering, all;
-
-	if (!parse_gateways(point, &answering, &all))
-		return false;
-	*ret_value = answering;
-	return true;
-}
-
-static bool
-node_primary(const struct point *point, int64_t *ret_value)
-{
-	*ret_value = status_lookup_is_primary(point->node);
-	return status_lookup_is_online(point->node);
-}
-
-static bool
-node_could_take_over(const struct point *point, int64_t *ret_value)
-{
-	*ret_value = point->node->objection[0] == '\0';
-	return status_lookup_is_online(point->node) &&
-	       point->node != point->primary;
+	return sscanf(point->node->gateway, "%3" SCNd64 " of", ret_value) ==
+		   1 &&
+	       node_gateways(point, &(int64_t){ 0 });
 }
 
 static bool
@@ -132,7 +97,21 @@ static bool
 node_term(const struct point *point, int64_t *ret_value)
 {
 	*ret_value = point->node->term;
-	return status_lookup_is_online(point->node) && *ret_value != 0;
+	return *ret_value != 0;
+}
+
+static bool
+node_primary(const struct point *point, int64_t *ret_value)
+{
+	*ret_value = status_lookup_is_primary(point->node);
+	return true;
+}
+
+static bool
+node_could_take_over(const struct point *point, int64_t *ret_value)
+{
+	*ret_value = point->node->objection[0] == '\0';
+	return true;
 }
 
 static bool
@@ -156,8 +135,7 @@ static bool
 node_synchronous(const struct point *point, int64_t *ret_value)
 {
 	*ret_value = status_lookup_is_synchronous(point->primary, point->node);
-	return point->primary != NULL && point->node != point->primary &&
-	       status_lookup_is_online(point->node);
+	return point->primary != NULL;
 }
 
 static bool
@@ -168,52 +146,10 @@ takeover_time(const struct point *point, int64_t *ret_value)
 }
 
 static bool
-node_replay_age(const struct point *point, int64_t *ret_value)
-{
-	*ret_value = point->node->replay_age_ms / 1000;
-	return status_lookup_is_online(point->node) &&
-	       point->node->has.replay_age_ms && point->node != point->primary;
-}
-
-static bool
-node_replay_paused(const struct point *point, int64_t *ret_value)
-{
-	*ret_value = point->node->replay_paused;
-	return status_lookup_is_online(point->node) &&
-	       point->node->has.replay_paused && point->node != point->primary;
-}
-
-static bool
 node_waits_for_restart(const struct point *point, int64_t *ret_value)
 {
 	*ret_value = point->node->waits_for_restart[0] != '\0';
-	return status_lookup_is_online(point->node) &&
-	       point->node->has.waits_for_restart;
-}
-
-static bool
-node_wal(const struct point *point, int64_t *ret_value)
-{
-	*ret_value = point->node->wal_mb * 1024 * 1024;
-	return status_lookup_is_online(point->node) && point->node->has.wal_mb;
-}
-
-/*
- * Gets the bytes of WAL that the primary retains for a node, even if that node
- * is offline.
- */
-static bool
-node_wal_retained(const struct point *point, int64_t *ret_value)
-{
-	*ret_value = point->node->wal_kept_mb * 1024 * 1024;
-	return point->node->has.wal_kept_mb;
-}
-
-static bool
-slot_wal_retained(const struct point *point, int64_t *ret_value)
-{
-	*ret_value = point->database->wal.slot_mb * 1024 * 1024;
-	return point->database->has.wal;
+	return point->node->has.waits_for_restart;
 }
 
 /* Defines a metric that is read from a bool or int64_t member of the status. */
@@ -224,7 +160,7 @@ slot_wal_retained(const struct point *point, int64_t *ret_value)
 	    bool: true, int64_t: false)
 /* clang-format on */
 #define DATABASE(member) MEMBER(status_database, member)
-#define NODE(member)     .of_nodes = true, MEMBER(status_node, member)
+#define NODE(member)     MEMBER(status_node, member)
 /*
  * With this initializer, a metric is omitted unless the keeper's status has the
  * key named by "flag".
@@ -232,14 +168,27 @@ slot_wal_retained(const struct point *point, int64_t *ret_value)
 #define IF_DATABASE(flag) .has_offset = offsetof(struct status_database, flag)
 #define IF_NODE(flag)     .has_offset = offsetof(struct status_node, flag)
 
+/* For what a metric is printed. */
+enum metric_scope {
+	OF_DATABASE,
+	OF_ALL_NODES,
+	OF_ONLINE_NODES,
+	OF_STANDBYS, /* the online nodes but the primary */
+};
+
+/* The unit of a member, if it differs from the metric's. */
+enum metric_unit { AS_IT_IS, IN_MS, IN_MB };
+
 static const struct metric_family {
 	const char *name, *help;
+	enum metric_scope scope;
 	/*
 	 * Computes the metric, and returns false if its value is unknown. NULL
 	 * if the value is read directly from a member of the status.
 	 */
 	bool (*measure)(const struct point *point, int64_t *ret_value);
-	bool of_nodes, is_flag;
+	bool is_flag;
+	enum metric_unit unit;
 	size_t offset, has_offset;
 } families[] = {
 	{ "view_active", "1 while the keepers here may decide",
@@ -273,7 +222,8 @@ static const struct metric_family {
 	    DATABASE(region.lag_bytes), IF_DATABASE(region.has.lag_bytes) },
 	{ "region_lag_seconds",
 	    "The following region has all commits that are older than this",
-	    .measure = region_lag },
+	    DATABASE(region.lag_ms), IF_DATABASE(region.has.lag_ms),
+	    .unit = IN_MS },
 	{ "max_lag_bytes", "The parameter max_lag_bytes, if it is set",
 	    DATABASE(loss_limit.max_lag_bytes), IF_DATABASE(has.loss_limit) },
 	{ "takeover_would_lose",
@@ -305,69 +255,73 @@ static const struct metric_family {
 	    DATABASE(metadatabase.backlog), IF_DATABASE(has.metadatabase) },
 	{ "slot_wal_kept_bytes",
 	    "WAL that is kept for the oldest logical or unused replication slot",
-	    .measure = slot_wal_retained },
+	    DATABASE(wal.slot_mb), IF_DATABASE(has.wal), .unit = IN_MB },
 	{ "wal_disk_full_seconds",
 	    "When WAL that piles up would fill the primary's disk at the present rate",
 	    DATABASE(wal.full_in_s), IF_DATABASE(wal.has.full_in_s) },
-	{ "node_heard", "1 while the node's keeper responds", .of_nodes = true,
+	{ "node_heard", "1 while the node's keeper responds", OF_ALL_NODES,
 	    .measure = node_online },
-	{ "node_running", "1 while the node's database runs", NODE(running) },
+	{ "node_running", "1 while the node's database runs", OF_ONLINE_NODES,
+	    NODE(running) },
 	{ "node_answers", "1 while the node's database answers",
-	    NODE(answered) },
+	    OF_ONLINE_NODES, NODE(answered) },
 	{ "node_building", "1 while the node's data is rebuilt",
-	    NODE(building) },
+	    OF_ONLINE_NODES, NODE(building) },
 	{ "node_receiving", "1 if a standby is connected to its upstream",
-	    NODE(receiving) },
-	{ "node_leased", "1 if the node has the lease", NODE(leased) },
-	{ "node_gateways", "Gateways that the node pings", .of_nodes = true,
+	    OF_ONLINE_NODES, NODE(receiving) },
+	{ "node_leased", "1 if the node has the lease", OF_ONLINE_NODES,
+	    NODE(leased) },
+	{ "node_gateways", "Gateways that the node pings", OF_ONLINE_NODES,
 	    .measure = node_gateways },
 	{ "node_gateways_answering", "Gateways that answer the node's pings",
-	    .of_nodes = true, .measure = node_gateways_answering },
-	{ "node_primary", "1 if the database is the primary", .of_nodes = true,
+	    OF_ONLINE_NODES, .measure = node_gateways_answering },
+	{ "node_primary", "1 if the database is the primary", OF_ONLINE_NODES,
 	    .measure = node_primary },
 	{ "node_could_take_over",
 	    "1 if the node could be promoted if the primary failed",
-	    .of_nodes = true, .measure = node_could_take_over },
+	    OF_STANDBYS, .measure = node_could_take_over },
 	{ "node_could_serve",
 	    "1 if the node's database runs and has all that clients need",
-	    NODE(could_serve), IF_NODE(has.could_serve) },
+	    OF_ONLINE_NODES, NODE(could_serve), IF_NODE(has.could_serve) },
 	{ "node_defect",
 	    "1 with the kind, cause and remedy of a node's worst defect",
-	    .of_nodes = true, .measure = node_defect },
+	    OF_ALL_NODES, .measure = node_defect },
 	{ "node_synchronous", "1 for a standby that commits wait for",
-	    .of_nodes = true, .measure = node_synchronous },
-	{ "node_term", "Highest term that the database knows", .of_nodes = true,
+	    OF_STANDBYS, .measure = node_synchronous },
+	{ "node_term", "Highest term that the database knows", OF_ONLINE_NODES,
 	    .measure = node_term },
-	{ "node_lsn_bytes", "End of the database's WAL", .of_nodes = true,
+	{ "node_lsn_bytes", "End of the database's WAL", OF_ALL_NODES,
 	    .measure = node_lsn },
 	{ "node_lag_bytes", "WAL that the primary has and this node lacks",
-	    .of_nodes = true, .measure = node_lag },
+	    OF_ALL_NODES, .measure = node_lag },
 	{ "node_replay_age_seconds",
 	    "Age of the WAL that a standby replays, while more is waiting",
-	    .of_nodes = true, .measure = node_replay_age },
+	    OF_STANDBYS, NODE(replay_age_ms), IF_NODE(has.replay_age_ms),
+	    .unit = IN_MS },
 	{ "node_replay_paused",
 	    "1 if a standby's replay is paused, which can delay a failover",
-	    .of_nodes = true, .measure = node_replay_paused },
+	    OF_STANDBYS, NODE(replay_paused), IF_NODE(has.replay_paused) },
 	{ "node_disk_percent", "How full the database's disk is",
-	    NODE(disk_percent), IF_NODE(has.disk_percent) },
-	{ "node_wal_bytes", "WAL files on the node", .of_nodes = true,
-	    .measure = node_wal },
+	    OF_ONLINE_NODES, NODE(disk_percent), IF_NODE(has.disk_percent) },
+	{ "node_wal_bytes", "WAL files on the node", OF_ONLINE_NODES,
+	    NODE(wal_mb), IF_NODE(has.wal_mb), .unit = IN_MB },
 	{ "node_wal_kept_bytes",
 	    "WAL that the primary keeps because this node does not stream",
-	    .of_nodes = true, .measure = node_wal_retained },
+	    OF_ALL_NODES, NODE(wal_kept_mb), IF_NODE(has.wal_kept_mb),
+	    .unit = IN_MB },
 	{ "node_archive_waiting", "WAL files that the primary has to archive",
-	    NODE(archive_waiting), IF_NODE(has.archive_waiting) },
+	    OF_ONLINE_NODES, NODE(archive_waiting),
+	    IF_NODE(has.archive_waiting) },
 	{ "node_archive_late_seconds",
 	    "How long the first of these files has been waiting",
-	    NODE(archive_late_s), IF_NODE(has.archive_late_s) },
+	    OF_ONLINE_NODES, NODE(archive_late_s),
+	    IF_NODE(has.archive_late_s) },
 	{ "node_read_only", "1 if default_transaction_read_only is on",
-	    NODE(read_only), IF_NODE(has.read_only) },
+	    OF_ONLINE_NODES, NODE(read_only), IF_NODE(has.read_only) },
 	{ "node_waits_for_restart",
-	    "1 if a changed setting waits for a restart", .of_nodes = true,
+	    "1 if a changed setting waits for a restart", OF_ONLINE_NODES,
 	    .measure = node_waits_for_restart },
 };
-
-#define NFAMILIES (sizeof(families) / sizeof(families[0]))
 
 /*
  * Prints a label. OpenMetrics requires an escape for a newline, a quote and a
@@ -395,33 +349,29 @@ put_defect_labels(FILE *out, const struct status_defect *defect)
 	put_label(out, ",remedy", defect->remedy);
 }
 
-/*
- * Reads a metric from a member of the status. Returns false if the node is
- * offline, or its GaussHA version does not report that member.
- */
-static bool
-measure_member(const struct metric_family *family, const struct point *point,
-    int64_t *ret_value)
-{
-	const void *of =
-	    family->of_nodes ? (const void *)point->node : point->database;
-	const void *member = (const char *)of + family->offset;
-
-	*ret_value =
-	    family->is_flag ? *(const bool *)member : *(const int64_t *)member;
-	if (family->of_nodes && !status_lookup_is_online(point->node))
-		return false;
-	return family->has_offset == 0 ||
-	       *(const bool *)((const char *)of + family->has_offset);
-}
-
+/* Returns false if the metric is omitted for this database or node. */
 static bool
 measure(const struct metric_family *family, const struct point *point,
     int64_t *ret_value)
 {
-	return family->measure != NULL
-		   ? family->measure(point, ret_value)
-		   : measure_member(family, point, ret_value);
+	const char *of =
+	    point->node != NULL ? (const void *)point->node : point->database;
+	const void *member = of + family->offset;
+
+	if ((family->scope >= OF_ONLINE_NODES &&
+		!status_lookup_is_online(point->node)) ||
+	    (family->scope == OF_STANDBYS && point->node == point->primary))
+		return false;
+	if (family->measure != NULL)
+		return family->measure(point, ret_value);
+	*ret_value =
+	    family->is_flag ? *(const bool *)member : *(const int64_t *)member;
+	if (family->unit == IN_MS)
+		*ret_value /= 1000;
+	if (family->unit == IN_MB)
+		*ret_value *= 1024 * 1024;
+	return family->has_offset == 0 ||
+	       *(const bool *)(of + family->has_offset);
 }
 
 static void
@@ -434,10 +384,8 @@ print_point(size_t family, const struct point *point, FILE *out)
 		return;
 	fprintf(out, "gaussha_%s{", families[family].name);
 	put_label(out, "database", point->database->name);
-	if (point->node != NULL) {
-		fputc(',', out);
-		put_label(out, "node", status_lookup_name(point->node, buf));
-	}
+	if (point->node != NULL)
+		put_label(out, ",node", status_lookup_name(point->node, buf));
 	if (families[family].measure == node_defect)
 		put_defect_labels(out, status_lookup_defect(point->node));
 	fprintf(out, "} %" PRId64 "\n", value);
@@ -449,7 +397,7 @@ print_database(size_t family, const struct status_database *database, FILE *out)
 	struct point point = { .database = database,
 		.primary = status_lookup_primary(database) };
 
-	if (!families[family].of_nodes) {
+	if (families[family].scope == OF_DATABASE) {
 		print_point(family, &point, out);
 		return;
 	}
@@ -490,39 +438,52 @@ print_findings(const struct status_database *database, FILE *out)
 }
 
 static void
-print_keeper(bool answers, FILE *out)
+print_head(const char *name, const char *help, FILE *out)
 {
-	fprintf(out,
-	    "# HELP gaussha_keeper_answers 1 while the keeper of this node answers.\n# TYPE gaussha_keeper_answers gauge\n"
-	    "gaussha_keeper_answers %d\n",
-	    answers);
+	fprintf(out, "# HELP gaussha_%s %s.\n# TYPE gaussha_%s gauge\n", name,
+	    help, name);
 }
 
-void
-metrics_text_print_silence(FILE *out)
+static void
+print_status(const struct keeper_status *status, FILE *out)
 {
-	print_keeper(false, out);
-	fputs("# EOF\n", out);
+	const struct status_database *database;
+
+	for (size_t i = 0; i < G_N_ELEMENTS(families); i++) {
+		print_head(families[i].name, families[i].help, out);
+		for (database = status->databases; database != NULL;
+		     database = database->next)
+			print_database(i, database, out);
+	}
+	print_head("finding",
+	    "1 for each finding of the keeper, or 0 if it is accepted", out);
+	for (database = status->databases; database != NULL;
+	     database = database->next)
+		print_findings(database, out);
+	disks_print_metrics(out);
 }
 
 void
 metrics_text_print(const struct keeper_status *status, FILE *out)
 {
-	print_keeper(true, out);
-	for (size_t i = 0; i < NFAMILIES; i++) {
-		const struct status_database *database = status->databases;
-
-		fprintf(out, "# HELP gaussha_%s %s.\n# TYPE gaussha_%s gauge\n",
-		    families[i].name, families[i].help, families[i].name);
-		for (; database != NULL; database = database->next)
-			print_database(i, database, out);
-	}
-	fputs(
-	    "# HELP gaussha_finding 1 for each finding of the keeper, or 0 if it is accepted.\n# TYPE gaussha_finding gauge\n",
-	    out);
-	for (const struct status_database *database = status->databases;
-	     database != NULL; database = database->next)
-		print_findings(database, out);
-	disks_print_metrics(out);
+	print_head(
+	    "keeper_answers", "1 while the keeper of this node answers", out);
+	fprintf(out, "gaussha_keeper_answers %d\n", status != NULL);
+	if (status != NULL)
+		print_status(status, out);
 	fputs("# EOF\n", out);
+}
+
+char *
+metrics_text(const struct keeper_status *status)
+{
+	char *text = NULL;
+	size_t size;
+	FILE *out = open_memstream(&text, &size);
+
+	if (out != NULL)
+		metrics_text_print(status, out);
+	if (out == NULL || fclose(out) != 0)
+		g_error("out of memory");
+	return text;
 }

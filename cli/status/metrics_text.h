@@ -13,9 +13,11 @@
 
 #include "cli/cluster/keeper_status.h"
 
-/* Prints a single metric, which reports that the keeper does not answer. */
-void metrics_text_print_silence(FILE *out);
-
+/* The status is NULL if the keeper does not answer; a single metric then
+ * reports that. */
 void metrics_text_print(const struct keeper_status *status, FILE *out);
+
+/* Returns the same text, which the caller frees. */
+char *metrics_text(const struct keeper_status *status);
 
 #endif

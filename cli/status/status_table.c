@@ -99,24 +99,15 @@ is_ended_for_build(const struct status_node *node)
 }
 
 static void
-put_build(struct table *table, const struct status_node *node)
-{
-	int64_t percent = node->percent;
-
-	if (node->building && percent >= 0)
-		table_set(
-		    table, COLUMN_STATE, "Building %" PRId64 "%%", percent);
-	else
-		table_set(table, COLUMN_STATE, "Building");
-}
-
-static void
 put_state(struct table *table, const struct status_node *node, bool is_terminal)
 {
 	if (!node->has_database)
 		table_set(table, COLUMN_STATE, "no database");
+	else if (!node->running && node->building && node->percent >= 0)
+		table_set(table, COLUMN_STATE, "Building %" PRId64 "%%",
+		    node->percent);
 	else if (is_ended_for_build(node))
-		put_build(table, node);
+		table_set(table, COLUMN_STATE, "Building");
 	else if (!node->running)
 		table_set(table, COLUMN_STATE, "not running");
 	else if (!node->answered)
@@ -205,12 +196,6 @@ put_node(struct table *table, const struct status_node *primary,
  */
 
 static enum color
-keeper_color(const struct status_node *node)
-{
-	return status_lookup_is_online(node) ? COLOR_GOOD : COLOR_BAD;
-}
-
-static enum color
 state_color(const struct status_node *node)
 {
 	const char *state = node->db_state;
@@ -222,13 +207,6 @@ state_color(const struct status_node *node)
 		return COLOR_BAD;
 	return strcmp(state, "Normal") == 0 && !node->refusing ? COLOR_GOOD
 							       : COLOR_WARNING;
-}
-
-static enum color
-lease_color(const struct status_node *node)
-{
-	return strcmp(node->guard, "no watchdog") == 0 ? COLOR_WARNING
-						       : COLOR_NONE;
 }
 
 static enum color
@@ -266,9 +244,11 @@ forecast_color(const struct status_database *database)
 static void
 color_node(struct table *table, const struct status_node *node)
 {
-	table_color(table, COLUMN_KEEPER, keeper_color(node));
+	table_color(table, COLUMN_KEEPER,
+	    status_lookup_is_online(node) ? COLOR_GOOD : COLOR_BAD);
 	table_color(table, COLUMN_STATE, state_color(node));
-	table_color(table, COLUMN_LEASE, lease_color(node));
+	if (strcmp(node->guard, "no watchdog") == 0)
+		table_color(table, COLUMN_LEASE, COLOR_WARNING);
 	table_color(table, COLUMN_GATEWAY, gateway_color(node));
 }
 
@@ -396,9 +376,10 @@ write_heading(const struct status_database *database,
 /*
  * Writes the keeper's sentence on what would happen if the primary failed now.
  * On a terminal the condition DEVICE_CONDITION is reworded as a fact, because
- * the keeper adds it only while the quorum device works.
+ * the keeper adds it only while the quorum device works. Returns true if the
+ * sentence has that condition.
  */
-static void
+static bool
 write_forecast(const struct status_database *database, bool is_terminal,
     struct why *ret_forecast)
 {
@@ -407,11 +388,13 @@ write_forecast(const struct status_database *database, bool is_terminal,
 	const char *found = strstr(sentence, condition);
 
 	if (is_terminal && found != NULL)
-		why_set(ret_forecast, "%.*s with the quorum device's vote%s",
+		snprintf(ret_forecast->text, WHY_MAX,
+		    "%.*s with the quorum device's vote%s",
 		    (int)(found - sentence), sentence,
 		    found + strlen(condition));
 	else
 		why_set(ret_forecast, "%s", sentence);
+	return found != NULL;
 }
 
 static bool
@@ -521,32 +504,11 @@ print_finding(const struct status_finding *finding, bool has_id, FILE *out)
 		    substitute, finding->sentence, finding->remedy, 4, out);
 }
 
-/* Prints the warnings of a status that has no list of findings, as before
- * 0.7.0. */
-static void
-print_remarks(const struct status_database *database, FILE *out)
-{
-	const struct status_warning *warning = database->region.warnings;
-	const struct status_metadatabase *export = &database->metadatabase;
-	const struct status_text *remark = database->remarks;
-
-	for (; warning != NULL; warning = warning->next)
-		output_line(out, warning->sentence);
-	for (; remark != NULL; remark = remark->next)
-		output_line(out, remark->text);
-	if (export->trouble[0] != '\0')
-		language_line(out,
-		    "the metadatabase gets no events, %ld waiting: %s",
-		    (long)export->backlog, export->trouble);
-}
-
 static void
 print_findings(const struct status_database *database, bool has_ids, FILE *out)
 {
 	const struct status_finding *finding = database->findings;
 
-	if (!database->has.findings)
-		print_remarks(database, out);
 	for (; finding != NULL; finding = finding->next)
 		print_finding(finding, has_ids, out);
 }
@@ -590,71 +552,52 @@ print_survive_hint(const struct status_database *database, FILE *out)
 }
 
 static void
-describe_region_lag(const struct status_region *region, char *text, size_t size)
+print_region(
+    const struct status_side *of, const char *which, const char *lag, FILE *out)
 {
-	if (!region->has.lag_ms)
-		snprintf(text, size, _(", lag unknown"));
-	else
-		snprintf(text, size,
-		    _(", lag %" PRId64 " s and %s%" PRId64 " bytes"),
-		    region->lag_ms / 1000,
-		    region->other_answers || region->leads ? ""
-							   : _("at least "),
-		    region->lag_bytes);
-}
+	const bool has_head = of->head[0] != '\0';
 
-static void
-describe_region(const struct status_side *of, const char *which,
-    const char *lag, struct why *line)
-{
-	const char *stance = of->stance;
-	const char *head = of->head;
-	const char *name = of->name;
-
-	if (stance[0] == '\0')
-		why_set(
-		    line, "%s region %s: does not answer%s", which, name, lag);
-	else if (strcmp(stance, "leads") == 0)
-		why_set(line, "%s region %s: leads, %s%s", which, name,
-		    head[0] == '\0' ? _("no primary") : _("primary "), head);
+	if (of->stance[0] == '\0')
+		output_line_format(out, "%s region %s: does not answer%s",
+		    which, of->name, lag);
+	else if (strcmp(of->stance, "leads") == 0)
+		output_line_format(out, "%s region %s: leads, %s%s", which,
+		    of->name, has_head ? _("primary ") : _("no primary"),
+		    of->head);
 	else
-		why_set(line,
+		output_line_format(out,
 		    "%s region %s: %s, %s%s, %" PRId64 " of %" PRId64
 		    " nodes stream%s",
-		    which, name, _(stance),
-		    head[0] == '\0' ? _("no leader") : _("leader "), head,
+		    which, of->name, _(of->stance),
+		    has_head ? _("leader ") : _("no leader"), of->head,
 		    of->streaming, of->nodes, lag);
 }
 
 /*
- * Writes one line for this region, and one for the other. The replication lag
+ * Prints one line for this region, and one for the other. The replication lag
  * is in the line of the region that follows.
  */
 static void
-describe_regions(const struct status_region *region, struct why ret_lines[2])
+print_regions(const struct status_region *region, FILE *out)
 {
 	const struct status_side own = { .name = region->name,
 		.stance = region->stance,
 		.head = region->head,
 		.nodes = region->nodes,
 		.streaming = region->streaming };
-	bool leads = region->leads;
-	char lag[96];
+	struct why lag;
 
-	describe_region_lag(region, lag, sizeof(lag));
-	describe_region(&own, _("this"), leads ? "" : lag, &ret_lines[0]);
-	describe_region(
-	    &region->other, _("other"), leads ? lag : "", &ret_lines[1]);
-}
-
-static void
-print_regions(const struct status_region *region, FILE *out)
-{
-	struct why lines[2];
-
-	describe_regions(region, lines);
-	output_line(out, lines[0].text);
-	output_line(out, lines[1].text);
+	if (region->has.lag_ms)
+		why_set(&lag, ", lag %" PRId64 " s and %s%" PRId64 " bytes",
+		    region->lag_ms / 1000,
+		    region->other_answers || region->leads ? ""
+							   : _("at least "),
+		    region->lag_bytes);
+	else
+		why_set(&lag, ", lag unknown");
+	print_region(&own, _("this"), region->leads ? "" : lag.text, out);
+	print_region(
+	    &region->other, _("other"), region->leads ? lag.text : "", out);
 }
 
 /*
@@ -662,7 +605,8 @@ print_regions(const struct status_region *region, FILE *out)
  * fewer details than the keeper's own English sentence.
  */
 static void
-describe_forecast(const struct status_database *database, struct why *ret_text)
+describe_forecast(const struct status_database *database, bool needs_device,
+    struct why *ret_text)
 {
 	const struct status_outlook *outlook = &database->outlook;
 
@@ -675,7 +619,7 @@ describe_forecast(const struct status_database *database, struct why *ret_text)
 		    outlook->node);
 	else if (!outlook->safe || outlook->node[0] == '\0')
 		why_set(ret_text, "the next failure may stop the service");
-	else if (strstr(outlook->sentence, DEVICE_CONDITION) != NULL)
+	else if (needs_device)
 		why_set(ret_text,
 		    "%s would take over with the quorum device's vote, nothing would be lost",
 		    outlook->node);
@@ -695,14 +639,15 @@ print_forecast(const struct status_database *database, bool is_changed,
 {
 	const char *id = id_on_terminal(database, FINDING_NO_PRIMARY, options);
 	struct why forecast, english, known;
+	const bool needs_device =
+	    write_forecast(database, options->is_terminal, &forecast);
 
-	write_forecast(database, options->is_terminal, &forecast);
 	if (language_is_chinese() && database->outlook.has.safe) {
 		const locale_t paused = translate_pause();
 
-		describe_forecast(database, &english);
+		describe_forecast(database, needs_device, &english);
 		translate_resume(paused);
-		describe_forecast(database, &known);
+		describe_forecast(database, needs_device, &known);
 		if (strcmp(english.text, forecast.text) == 0)
 			forecast = known;
 		else

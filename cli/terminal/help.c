@@ -10,6 +10,7 @@
 #include "cli/arguments.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
 
 #define WORD_MAX 24
 /* A word that needs this many edits is not treated as a typo. */
@@ -21,14 +22,6 @@ static const char *const headings[PURPOSES_COUNT] = {
 	[PURPOSE_OPERATE] = N_("Operate it:"),
 	[PURPOSE_EMERGENCY] = N_("In an emergency:"),
 };
-
-/* A description is the last column of its line, so the width of its
- * translation does not affect the alignment. */
-static void
-put_line(FILE *out, const char *english)
-{
-	fprintf(out, "%s\n", _(english));
-}
 
 static void
 put_option(FILE *out, const struct subcommand *subcommand, enum option option)
@@ -43,10 +36,10 @@ put_option(FILE *out, const struct subcommand *subcommand, enum option option)
 	    text->value == NULL ? "" : text->value, is_needed ? "" : "]");
 }
 
-static void
-put_form(FILE *out, const struct subcommand *subcommand)
+void
+help_usage(FILE *out, const struct subcommand *subcommand)
 {
-	fprintf(out, "gaussha %s", subcommand->name);
+	fprintf(out, "%sgaussha %s", _("usage: "), subcommand->name);
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++)
 		put_option(out, subcommand, (enum option)i);
 	if (subcommand->operand != NULL)
@@ -55,30 +48,23 @@ put_form(FILE *out, const struct subcommand *subcommand)
 }
 
 void
-help_usage(FILE *out, const struct subcommand *subcommand)
-{
-	language_print(out, "usage: ");
-	put_form(out, subcommand);
-}
-
-void
 help_all(FILE *out, const struct subcommand *subcommands, size_t n)
 {
 	language_print(out, "usage: ");
 	fputs("gaussha COMMAND [OPTION...] [OPERAND]\n\n", out);
 	for (unsigned purpose = 0; purpose < PURPOSES_COUNT; purpose++) {
-		put_line(out, headings[purpose]);
+		output_line(out, headings[purpose]);
 		for (size_t i = 0; i < n; i++) {
 			if (subcommands[i].purpose != purpose)
 				continue;
 			fprintf(out, "    %-12s ", subcommands[i].name);
-			put_line(out, subcommands[i].brief);
+			output_line(out, subcommands[i].brief);
 		}
 		fputc('\n', out);
 	}
-	put_line(out,
+	output_line(out,
 	    _("\"gaussha help COMMAND\" shows its options; gaussha(1) describes everything."));
-	put_line(out,
+	output_line(out,
 	    _("\"gaussha help ID\" explains a finding of status or check."));
 }
 
@@ -161,7 +147,7 @@ put_brief(FILE *out, const struct option_text *text)
 
 	fprintf(out, "    %-9s %-*s ", text->name, width < 8 ? width : 8,
 	    text->value == NULL ? "" : text->value);
-	put_line(out, text->brief);
+	output_line(out, text->brief);
 }
 
 void
@@ -169,7 +155,7 @@ help_one(FILE *out, const struct subcommand *subcommand)
 {
 	help_usage(out, subcommand);
 	fputc('\n', out);
-	put_line(out, subcommand->description);
+	fprintf(out, "%s\n", _(subcommand->description));
 	if (subcommand->accepts != 0)
 		fputc('\n', out);
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++) {

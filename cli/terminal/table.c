@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/terminal/table.h"
 
+#include <glib.h>
 #include <stdarg.h>
 #include <string.h>
 
@@ -33,6 +34,19 @@ table_set(struct table *table, size_t column, const char *format, ...)
 	va_start(ap, format);
 	(void)vsnprintf(table->cells[table->nrows - 1][column].text,
 	    TABLE_CELL_MAX, _(format), ap);
+	va_end(ap);
+}
+
+void
+table_add(struct table *table, ...)
+{
+	const char *text;
+	va_list ap;
+
+	table_row(table);
+	va_start(ap, table);
+	for (size_t i = 0; (text = va_arg(ap, const char *)) != NULL; i++)
+		table_set(table, i, "%s", text);
 	va_end(ap);
 }
 
@@ -82,14 +96,9 @@ column_width(const struct table *table, size_t column)
 {
 	size_t widest = 0;
 
-	for (size_t row = 0; row < table->nrows; row++) {
-		size_t width = width_of(table->cells[row][column].text);
-
-		widest = width > widest ? width : widest;
-	}
-	if (widest == 0 || width_of(table->heads[column]) < widest)
-		return widest;
-	return width_of(table->heads[column]);
+	for (size_t row = 0; row < table->nrows; row++)
+		widest = MAX(widest, width_of(table->cells[row][column].text));
+	return widest == 0 ? 0 : MAX(widest, width_of(table->heads[column]));
 }
 
 /* Writes padding only when more text follows, so that no line ends with

@@ -40,6 +40,10 @@ void table_begin(struct table *table, const char *const heads[], size_t n);
 /* Adds an empty row.  Once the table is full, overwrites the last one. */
 void table_row(struct table *table);
 
+/* Adds a row with these texts in its first columns; the last argument is NULL.
+ */
+void table_add(struct table *table, ...) __attribute__((sentinel));
+
 /* Sets a cell of the last row.  Text that is too long is cut. */
 void table_set(struct table *table, size_t column, const char *format, ...)
     __attribute__((format(printf, 3, 4)));

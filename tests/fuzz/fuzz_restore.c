@@ -8,7 +8,7 @@
 
 #include "backup/backup_tablespaces.h"
 #include "backup/restore/restore_result.h"
-#include "backup/restore/restore_time.h"
+#include "cli/times.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/wal/wal_cut.h"
 #include "gauss/wal/wal_displaced.h"
@@ -41,13 +41,12 @@ static void
 parse_time(const char *text)
 {
 	const struct timespec now = { 1769860800, 0 };
-	char shown[RESTORE_TIME_TEXT_MAX];
+	char shown[TIMES_TEXT_MAX];
 	struct timespec time, again;
 
-	if (restore_time_parse(text, now, &time, NULL) &&
+	if (times_parse(text, now, &time, NULL) &&
 	    time.tv_sec > now.tv_sec / 2 && time.tv_sec < 2 * now.tv_sec &&
-	    (!restore_time_parse(
-		 restore_time_text(time, shown), now, &again, NULL) ||
+	    (!times_parse(times_text(time, shown), now, &again, NULL) ||
 		again.tv_sec != time.tv_sec || again.tv_nsec != time.tv_nsec))
 		abort();
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "backup/restore/restore_time.h"
+#include "cli/times.h"
 
 #include <stdlib.h>
 #include <unistd.h>
@@ -14,14 +14,14 @@
 static const char *
 understand(const char *zone, const char *typed)
 {
-	static char text[RESTORE_TIME_TEXT_MAX];
+	static char text[TIMES_TEXT_MAX];
 	static struct why why;
 	struct timespec time;
 
 	CHECK_EQ(setenv("TZ", zone, 1), 0);
-	return restore_time_parse(
+	return times_parse(
 		   typed, (struct timespec){ NOON, 250000999 }, &time, &why)
-		   ? restore_time_text(time, text)
+		   ? times_text(time, text)
 		   : why.text;
 }
 
