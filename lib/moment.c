@@ -86,3 +86,9 @@ moment_time_is_later(struct timespec a, struct timespec b)
 	return a.tv_sec != b.tv_sec ? a.tv_sec > b.tv_sec
 				    : a.tv_nsec > b.tv_nsec;
 }
+
+struct moment
+moment_within(struct moment deadline, int64_t ms)
+{
+	return moment_earlier(deadline, moment_after(moment_now(), ms));
+}

@@ -26,6 +26,9 @@ struct moment moment_after(struct moment t, int64_t ms);
 struct moment moment_earlier(struct moment a, struct moment b);
 struct moment moment_later(struct moment a, struct moment b);
 
+/* Returns the moment ms from now, or the deadline if that is earlier. */
+struct moment moment_within(struct moment deadline, int64_t ms);
+
 /* Returns the milliseconds from now to t, or 0 if t has passed. */
 int64_t moment_left_ms(struct moment t, struct moment now);
 

@@ -9,94 +9,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "lib/why.h"
-
 #ifndef NETLINK_GET_STRICT_CHK
 #define NETLINK_GET_STRICT_CHK 12
 #endif
-
-static void
-step(struct nlmsg_cursor *cursor, size_t bytes)
-{
-	size_t padded = NLMSG_ALIGN(bytes);
-
-	if (padded > cursor->left)
-		/* The last message or attribute may lack its padding. */
-		padded = cursor->left;
-	cursor->at += padded;
-	cursor->left -= padded;
-}
-
-bool
-nlmsg_next(struct nlmsg_cursor *cursor, struct nlmsg *ret_msg)
-{
-	struct nlmsghdr head;
-
-	if (cursor->left < sizeof(head))
-		return false;
-	memcpy(&head, cursor->at, sizeof(head));
-	if (head.nlmsg_len < sizeof(head) || head.nlmsg_len > cursor->left)
-		return false;
-	*ret_msg = (struct nlmsg){
-		.type = head.nlmsg_type,
-		.flags = head.nlmsg_flags,
-		.seq = head.nlmsg_seq,
-		.body = cursor->at + sizeof(head),
-		.size = head.nlmsg_len - sizeof(head),
-	};
-	step(cursor, head.nlmsg_len);
-	return true;
-}
-
-bool
-nlmsg_next_attr(struct nlmsg_cursor *cursor, struct nlmsg_attr *ret_attr)
-{
-	struct nlattr head;
-
-	if (cursor->left < sizeof(head))
-		return false;
-	memcpy(&head, cursor->at, sizeof(head));
-	if (head.nla_len < sizeof(head) || head.nla_len > cursor->left)
-		return false;
-	*ret_attr = (struct nlmsg_attr){
-		.type = (uint16_t)(head.nla_type & (unsigned)NLA_TYPE_MASK),
-		.data = cursor->at + sizeof(head),
-		.size = head.nla_len - sizeof(head),
-	};
-	step(cursor, head.nla_len);
-	return true;
-}
-
-bool
-nlmsg_head(struct nlmsg_cursor *cursor, void *ret_head, size_t size)
-{
-	if (cursor->left < size)
-		return false;
-	memcpy(ret_head, cursor->at, size);
-	step(cursor, size);
-	return true;
-}
-
-bool
-nlmsg_u32(const struct nlmsg_attr *attr, uint32_t *ret_value)
-{
-	if (attr->size != sizeof(*ret_value))
-		return false;
-	memcpy(ret_value, attr->data, sizeof(*ret_value));
-	return true;
-}
-
-bool
-nlmsg_string(const struct nlmsg_attr *attr, char *ret_text, size_t size)
-{
-	size_t length = strnlen(attr->data, attr->size);
-
-	if (length >= size)
-		return false;
-	memcpy(ret_text, attr->data, length);
-	ret_text[length] = '\0';
-	return true;
-}
 
 /* Reserves size bytes at the end of the request and clears them. */
 static uint8_t *
@@ -139,86 +54,64 @@ nlmsg_add(
 	memcpy(at + sizeof(head), data, size);
 }
 
-bool
-nlmsg_open(struct nlmsg_socket *netlink, int protocol, uint32_t groups,
-    struct moment deadline, struct why *why)
+int
+nlmsg_open(int protocol, uint32_t groups)
 {
-	struct sockaddr_nl self = {
-		.nl_family = AF_NETLINK,
-		.nl_groups = groups,
-	};
-	int on = 1;
-
-	netlink->seq = 0;
-	netlink->deadline = deadline;
-	netlink->fd = socket(
+	struct sockaddr_nl self = { .nl_family = AF_NETLINK,
+		.nl_groups = groups };
+	int fd = socket(
 	    AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, protocol);
-	if (netlink->fd < 0 ||
-	    bind(netlink->fd, (struct sockaddr *)&self, sizeof(self)) != 0) {
-		why_set(why, "no netlink socket: %s", strerror(errno));
-		nlmsg_close(netlink);
-		return false;
-	}
+	int on = 1, error;
+
+	if (fd < 0)
+		return -errno;
 	/*
 	 * Turn on strict checking, with which newer kernels list only the
 	 * entries that match the request.
 	 */
 	(void)setsockopt(
-	    netlink->fd, SOL_NETLINK, NETLINK_GET_STRICT_CHK, &on, sizeof(on));
-	return true;
+	    fd, SOL_NETLINK, NETLINK_GET_STRICT_CHK, &on, sizeof(on));
+	if (bind(fd, (struct sockaddr *)&self, sizeof(self)) == 0)
+		return fd;
+	error = errno;
+	close(fd);
+	return -error;
 }
 
 void
-nlmsg_close(struct nlmsg_socket *netlink)
+nlmsg_drain(int fd)
 {
-	if (netlink->fd >= 0)
-		close(netlink->fd);
-	netlink->fd = -1;
+	/* After ENOBUFS (lost events), more events may follow. */
+	while (recv(fd, NULL, 0, 0) >= 0 || errno == EINTR || errno == ENOBUFS)
+		continue;
 }
 
-static int
-send_request(struct nlmsg_socket *netlink, struct nlmsg_request *request)
-{
-	struct sockaddr_nl kernel = { .nl_family = AF_NETLINK };
-	struct nlmsghdr header;
-
-	memcpy(&header, request->bytes, sizeof(header));
-	header.nlmsg_len = (uint32_t)request->size;
-	header.nlmsg_seq = ++netlink->seq;
-	memcpy(request->bytes, &header, sizeof(header));
-	if (sendto(netlink->fd, request->bytes, request->size, 0,
-		(struct sockaddr *)&kernel, sizeof(kernel)) < 0)
-		return -errno;
-	return 0;
-}
+/* The kernel never sends a larger datagram. */
+union datagram {
+	struct nlmsghdr first;
+	uint8_t bytes[32768];
+};
 
 /* Receives one datagram from the kernel. Returns its size or -errno. */
-static ssize_t
-receive(struct nlmsg_socket *netlink)
-{
-	struct sockaddr_nl from = { 0 };
-	socklen_t fromlen = sizeof(from);
-	ssize_t size =
-	    recvfrom(netlink->fd, netlink->buffer, sizeof(netlink->buffer),
-		MSG_TRUNC, (struct sockaddr *)&from, &fromlen);
-
-	if (size < 0)
-		return -errno;
-	if (from.nl_pid != 0)
-		return 0; /* not from the kernel: ignore it */
-	return size > (ssize_t)sizeof(netlink->buffer) ? -EPROTO : size;
-}
-
-static ssize_t
-receive_in_time(struct nlmsg_socket *netlink)
+static int
+receive(int fd, struct moment deadline, union datagram *ret_datagram)
 {
 	for (;;) {
-		struct pollfd pollfd = { .fd = netlink->fd, .events = POLLIN };
-		int64_t left = moment_left_ms(netlink->deadline, moment_now());
-		ssize_t size = receive(netlink);
+		struct pollfd pollfd = { .fd = fd, .events = POLLIN };
+		int64_t left = moment_left_ms(deadline, moment_now());
+		struct sockaddr_nl from = { 0 };
+		socklen_t nfrom = sizeof(from);
+		ssize_t size = recvfrom(fd, ret_datagram, sizeof(*ret_datagram),
+		    MSG_TRUNC, (struct sockaddr *)&from, &nfrom);
 
-		if (size != -EAGAIN && size != -EINTR)
-			return size;
+		if (size >= 0 && from.nl_pid != 0)
+			return 0; /* not from the kernel: ignore it */
+		if (size >= 0)
+			return size > (ssize_t)sizeof(*ret_datagram)
+				   ? -EPROTO
+				   : (int)size;
+		if (errno != EAGAIN && errno != EINTR)
+			return -errno;
 		if (left == 0)
 			return -ETIMEDOUT;
 		if (poll(&pollfd, 1, (int)left) < 0 && errno != EINTR)
@@ -228,73 +121,55 @@ receive_in_time(struct nlmsg_socket *netlink)
 
 /* The error code of an acknowledgement or of the end of a list. */
 static int
-final_error(const struct nlmsg *msg)
+final_error(struct nlmsghdr *msg)
 {
 	int32_t error;
 
-	if (msg->size < sizeof(error))
-		return msg->type == NLMSG_DONE ? 0 : -EPROTO;
-	memcpy(&error, msg->body, sizeof(error));
+	if (msg->nlmsg_len < NLMSG_LENGTH(sizeof(error)))
+		return msg->nlmsg_type == NLMSG_DONE ? 0 : -EPROTO;
+	memcpy(&error, NLMSG_DATA(msg), sizeof(error));
 	return error > 0 ? -EPROTO : error;
 }
 
-struct conversation {
-	uint32_t seq;
-	bool changed; /* the list changed while it was read */
-	bool over;
-	int result;
-	void (*each)(const struct nlmsg *msg, void *context);
-	void *context;
-};
-
-static void
-read_messages(struct conversation *talk, const uint8_t *bytes, size_t size)
+static int
+read_answer(int fd, struct moment deadline, nlmsg_reader *each, void *context)
 {
-	struct nlmsg_cursor cursor = { bytes, size };
-	struct nlmsg msg;
+	union datagram datagram;
+	bool has_changed = false;
+	long left;
 
-	while (!talk->over && nlmsg_next(&cursor, &msg)) {
-		if (msg.seq != talk->seq)
-			continue; /* belongs to an abandoned request */
-		if (msg.flags & NLM_F_DUMP_INTR)
-			talk->changed = true;
-		if (msg.type == NLMSG_ERROR || msg.type == NLMSG_DONE) {
-			talk->over = true;
-			talk->result = final_error(&msg);
-		} else if (msg.type >= NLMSG_MIN_TYPE && talk->each != NULL) {
-			talk->each(&msg, talk->context);
+	while ((left = receive(fd, deadline, &datagram)) >= 0)
+		for (struct nlmsghdr *msg = &datagram.first;
+		     NLMSG_OK(msg, left); msg = NLMSG_NEXT(msg, left)) {
+			has_changed |=
+			    (msg->nlmsg_flags & NLM_F_DUMP_INTR) != 0;
+			if (msg->nlmsg_type == NLMSG_ERROR ||
+			    msg->nlmsg_type == NLMSG_DONE)
+				return final_error(msg) == 0 && has_changed
+					   ? -EAGAIN
+					   : final_error(msg);
+			if (msg->nlmsg_type >= NLMSG_MIN_TYPE && each != NULL)
+				each(NLMSG_DATA(msg), NLMSG_PAYLOAD(msg, 0),
+				    context);
 		}
-	}
+	return (int)left;
 }
 
 int
-nlmsg_exchange(struct nlmsg_socket *netlink, struct nlmsg_request *request,
-    void (*each)(const struct nlmsg *msg, void *context), void *context)
+nlmsg_exchange(int protocol, struct nlmsg_request *request,
+    struct moment deadline, nlmsg_reader *each, void *context)
 {
-	struct conversation talk = { .each = each, .context = context };
-	int sent = send_request(netlink, request);
+	uint32_t size = (uint32_t)request->size;
+	int fd = nlmsg_open(protocol, 0), result;
 
-	if (sent != 0)
-		return sent;
-	talk.seq = netlink->seq;
-	while (!talk.over) {
-		ssize_t size = receive_in_time(netlink);
-
-		if (size < 0)
-			return (int)size;
-		read_messages(&talk, netlink->buffer, (size_t)size);
-	}
-	return talk.result == 0 && talk.changed ? -EAGAIN : talk.result;
-}
-
-void
-nlmsg_drain(struct nlmsg_socket *netlink)
-{
-	/* After ENOBUFS (lost events), more events may follow. */
-	for (;;) {
-		ssize_t size = receive(netlink);
-
-		if (size < 0 && size != -EINTR && size != -ENOBUFS)
-			return;
-	}
+	if (fd < 0)
+		return fd;
+	memcpy(request->bytes + offsetof(struct nlmsghdr, nlmsg_len), &size,
+	    sizeof(size));
+	/* Without an address, the message goes to the kernel. */
+	result = send(fd, request->bytes, size, 0) < 0
+		     ? -errno
+		     : read_answer(fd, deadline, each, context);
+	close(fd);
+	return result;
 }

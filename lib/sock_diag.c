@@ -66,13 +66,6 @@ sock_diag_parse(
 	return true;
 }
 
-/* Parameters for listing the connections in these states. */
-struct socket_listing {
-	uint32_t states;
-	void (*each)(const struct nlmsg *msg, void *context);
-	void *context;
-};
-
 struct sweep {
 	/*
 	 * If not NULL, the sockets with these inodes are reset, and ip is
@@ -86,9 +79,7 @@ struct sweep {
 	 * must belong to owner. */
 	uint16_t client_port;
 	uid_t owner;
-	/* A second socket for the resets, because the first one is still
-	 * reading the list. */
-	struct nlmsg_socket destroyer;
+	struct moment deadline;
 	unsigned nreset;
 	int error; /* the first error */
 };
@@ -113,7 +104,7 @@ is_swept(const struct sweep *sweep, const struct tcp_connection *connection,
 }
 
 static void
-destroy_socket(const struct nlmsg *msg, void *context)
+destroy_socket(const void *body, size_t size, void *context)
 {
 	struct sweep *sweep = context;
 	struct nlmsg_request request;
@@ -123,9 +114,9 @@ destroy_socket(const struct nlmsg *msg, void *context)
 	struct inet_diag_msg found;
 	int result;
 
-	if (!sock_diag_parse(msg->body, msg->size, &connection))
+	if (!sock_diag_parse(body, size, &connection))
 		return;
-	memcpy(&found, msg->body, sizeof(found));
+	memcpy(&found, body, sizeof(found));
 	if (!is_swept(sweep, &connection, &found))
 		return;
 	head.sdiag_family = found.idiag_family;
@@ -135,7 +126,8 @@ destroy_socket(const struct nlmsg *msg, void *context)
 	 */
 	head.id = found.id;
 	nlmsg_begin(&request, SOCK_DESTROY, NLM_F_ACK, &head, sizeof(head));
-	result = nlmsg_exchange(&sweep->destroyer, &request, NULL, NULL);
+	result = nlmsg_exchange(
+	    NETLINK_SOCK_DIAG, &request, sweep->deadline, NULL, NULL);
 	if (result == 0)
 		sweep->nreset++;
 	else if (result != -ENOENT && sweep->error == 0)
@@ -148,15 +140,16 @@ destroy_socket(const struct nlmsg *msg, void *context)
  * connection may use a socket of either family; see is_mapped().
  */
 static int
-list_all(struct nlmsg_socket *lister, const struct socket_listing *listing)
+list_all(
+    uint32_t states, struct moment deadline, nlmsg_reader *each, void *context)
 {
-	struct inet_diag_req head = { .idiag_states = listing->states };
+	struct inet_diag_req head = { .idiag_states = states };
 	struct nlmsg_request request;
 	int result;
 
 	nlmsg_begin(&request, TCPDIAG_GETSOCK, NLM_F_DUMP, &head, sizeof(head));
-	result =
-	    nlmsg_exchange(lister, &request, listing->each, listing->context);
+	result = nlmsg_exchange(
+	    NETLINK_SOCK_DIAG, &request, deadline, each, context);
 	/*
 	 * -EAGAIN means that the list changed while it was read, which is
 	 * expected while connections are being reset.
@@ -178,78 +171,59 @@ explain_error(int error, struct why *why)
 		    strerror(-error));
 }
 
-static bool
-run_sweep(struct sweep sweep, struct moment deadline, unsigned *ret_nreset,
-    struct why *why)
+/* Returns 0 or -errno. */
+static int
+run_sweep(struct sweep *sweep, uint32_t states, struct moment deadline)
 {
-	struct socket_listing listing = { STATES, destroy_socket, &sweep };
-	struct nlmsg_socket lister = { .fd = -1 };
-	int result = 0;
-	bool opened =
-	    nlmsg_open(&lister, NETLINK_SOCK_DIAG, 0, deadline, why) &&
-	    nlmsg_open(&sweep.destroyer, NETLINK_SOCK_DIAG, 0, deadline, why);
+	int result;
 
-	if (sweep.is_for_unanswered)
-		listing.states = 1U << TCP_SYN_SENT;
-	else if (sweep.inodes != NULL)
-		listing.states |= 1U << TCP_LISTEN;
-	if (opened)
-		result = list_all(&lister, &listing);
-	if (result == 0)
-		result = sweep.error;
-	if (result != 0)
-		explain_error(result, why);
-	nlmsg_close(&sweep.destroyer);
-	nlmsg_close(&lister);
-	*ret_nreset = sweep.nreset;
-	return opened && result == 0;
+	sweep->deadline = deadline;
+	result = list_all(states, deadline, destroy_socket, sweep);
+	return result != 0 ? result : sweep->error;
 }
 
 bool
 sock_diag_reset(const struct ip *ip, struct moment deadline,
     unsigned *ret_nreset, struct why *why)
 {
-	const struct sweep sweep = { .ip = ip, .destroyer.fd = -1 };
+	struct sweep sweep = { .ip = ip };
+	int result = run_sweep(&sweep, STATES, deadline);
 
-	return run_sweep(sweep, deadline, ret_nreset, why);
+	if (result != 0)
+		explain_error(result, why);
+	*ret_nreset = sweep.nreset;
+	return result == 0;
 }
 
 bool
 sock_diag_reset_client(
     const struct ip *client, uint16_t port, uid_t owner, struct moment deadline)
 {
-	const struct sweep sweep = { .ip = client,
-		.client_port = port,
-		.owner = owner,
-		.destroyer.fd = -1 };
-	unsigned nreset;
+	struct sweep sweep = {
+		.ip = client, .client_port = port, .owner = owner
+	};
 
-	return port != 0 && run_sweep(sweep, deadline, &nreset, NULL);
+	return port != 0 && run_sweep(&sweep, STATES, deadline) == 0;
 }
 
 bool
 sock_diag_reset_inodes(
     const uint32_t *inodes, size_t ninodes, struct moment deadline)
 {
-	const struct sweep sweep = {
-		.inodes = inodes, .ninodes = ninodes, .destroyer.fd = -1
-	};
-	unsigned nreset;
+	struct sweep sweep = { .inodes = inodes, .ninodes = ninodes };
 
-	return run_sweep(sweep, deadline, &nreset, NULL);
+	return run_sweep(&sweep, STATES | 1U << TCP_LISTEN, deadline) == 0;
 }
 
 bool
 sock_diag_reset_unanswered(
     const uint32_t *inodes, size_t ninodes, struct moment deadline)
 {
-	const struct sweep sweep = { .inodes = inodes,
-		.ninodes = ninodes,
-		.is_for_unanswered = true,
-		.destroyer.fd = -1 };
-	unsigned nreset;
+	struct sweep sweep = {
+		.inodes = inodes, .ninodes = ninodes, .is_for_unanswered = true
+	};
 
-	return run_sweep(sweep, deadline, &nreset, NULL);
+	return run_sweep(&sweep, 1U << TCP_SYN_SENT, deadline) == 0;
 }
 
 struct visit {
@@ -259,31 +233,14 @@ struct visit {
 };
 
 static void
-visit(const struct nlmsg *msg, void *context)
+visit(const void *body, size_t size, void *context)
 {
 	const struct visit *visit = context;
 	struct tcp_connection connection;
 
-	if (sock_diag_parse(msg->body, msg->size, &connection) &&
+	if (sock_diag_parse(body, size, &connection) &&
 	    (visit->ip == NULL || ip_equal(&connection.own, visit->ip)))
 		visit->each(&connection, visit->context);
-}
-
-static int
-visit_all(const struct ip *ip, uint32_t states, struct moment deadline,
-    void (*each)(const struct tcp_connection *connection, void *context),
-    void *context)
-{
-	struct visit wanted = { ip, each, context };
-	struct socket_listing listing = { states, visit, &wanted };
-	struct nlmsg_socket lister;
-	int result;
-
-	if (!nlmsg_open(&lister, NETLINK_SOCK_DIAG, 0, deadline, NULL))
-		return -EIO;
-	result = list_all(&lister, &listing);
-	nlmsg_close(&lister);
-	return result;
 }
 
 int
@@ -291,7 +248,8 @@ sock_diag_list(const struct ip *ip, struct moment deadline,
     void (*each)(const struct tcp_connection *connection, void *context),
     void *context)
 {
-	return visit_all(ip, STATES, deadline, each, context);
+	return list_all(
+	    STATES, deadline, visit, &(struct visit){ ip, each, context });
 }
 
 int
@@ -299,5 +257,6 @@ sock_diag_list_connected(struct moment deadline,
     void (*each)(const struct tcp_connection *connection, void *context),
     void *context)
 {
-	return visit_all(NULL, CONNECTED, deadline, each, context);
+	return list_all(
+	    CONNECTED, deadline, visit, &(struct visit){ NULL, each, context });
 }

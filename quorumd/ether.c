@@ -13,16 +13,11 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "lib/arp_ndisc.h"
+#include "lib/text.h"
 #include "lib/why.h"
+#include "sys/ioctl.h"
 
-/* An ARP message for IPv4 over Ethernet. */
-struct arp_message {
-	uint8_t head[8]; /* types and lengths, then the operation */
-	uint8_t from_mac[ETHER_MAC], from[4];
-	uint8_t to_mac[ETHER_MAC], to[4];
-};
-
-static const uint8_t request[8] = { 0, 1, 8, 0, 6, 4, 0, 1 };
 static const uint8_t everybody[ETHER_MAC] = { 255, 255, 255, 255, 255, 255 };
 
 static const uint8_t *
@@ -95,24 +90,41 @@ find_interface(struct ether *ether, const struct config_node *self,
 
 /* Opens a packet socket that receives ARP on this interface. It can send
  * packets of any protocol. */
-static bool
-open_packet_socket(struct ether *ether)
+static struct link
+link_of(const struct ether *ether)
 {
-	struct sockaddr_ll self = { .sll_family = AF_PACKET,
-		.sll_protocol = htons(ETH_P_ARP) };
-	socklen_t length = sizeof(self);
+	struct link link = { .index = ether->index,
+		.hardware = ARPHRD_ETHER,
+		.nmac = ETHER_MAC };
+
+	TEXT_COPY(link.name, ether->name);
+	memcpy(link.mac, ether->mac, ETHER_MAC);
+	return link;
+}
+
+/* Opens a packet socket that receives ARP on this interface. It can send
+ * packets of any protocol. */
+static bool
+open_packet_socket(struct ether *ether, struct why *why)
+{
+	struct ifreq request = { 0 };
+	struct packet packet;
+	struct link link;
 
 	ether->index = (int)if_nametoindex(ether->name);
-	self.sll_ifindex = ether->index;
-	ether->fd =
-	    socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-	if (ether->fd < 0 ||
-	    bind(ether->fd, (struct sockaddr *)&self, sizeof(self)) != 0 ||
-	    getsockname(ether->fd, (struct sockaddr *)&self, &length) != 0)
+	link = link_of(ether);
+	if (!packet_open(&packet, &link, AF_INET, why))
 		return false;
-	memcpy(ether->mac, self.sll_addr, ETHER_MAC);
-	errno = EPROTONOSUPPORT;
-	return self.sll_hatype == ARPHRD_ETHER && self.sll_halen == ETHER_MAC;
+	TEXT_COPY(request.ifr_name, link.name);
+	if (ioctl(packet.fd, SIOCGIFHWADDR, &request) != 0 ||
+	    request.ifr_hwaddr.sa_family != ARPHRD_ETHER) {
+		packet_close(&packet);
+		return why_fail(why, "no packet socket on %s: %s", ether->name,
+		    strerror(EPROTONOSUPPORT));
+	}
+	memcpy(ether->mac, request.ifr_hwaddr.sa_data, ETHER_MAC);
+	ether->fd = packet.fd;
+	return true;
 }
 
 bool
@@ -124,12 +136,7 @@ ether_open(struct ether *ether, const struct config_node *self,
 		return why_fail(why,
 		    "no link of corosync is in the (IPv4) network of "
 		    "a gateway: nothing can be relayed");
-	if (open_packet_socket(ether))
-		return true;
-	why_set(
-	    why, "no packet socket on %s: %s", ether->name, strerror(errno));
-	ether_close(ether);
-	return false;
+	return open_packet_socket(ether, why);
 }
 
 void
@@ -147,54 +154,36 @@ ether_has(const struct ether *ether, const struct ip *address)
 	       is_same_net(address->bytes, ether->own, ether->mask);
 }
 
-static void
-send_to(struct ether *ether, uint16_t protocol, const uint8_t mac[ETHER_MAC],
-    const void *bytes, size_t nbytes)
-{
-	struct sockaddr_ll to = { .sll_family = AF_PACKET,
-		.sll_protocol = htons(protocol),
-		.sll_ifindex = ether->index,
-		.sll_halen = ETHER_MAC };
-
-	memcpy(to.sll_addr, mac, ETHER_MAC);
-	(void)sendto(ether->fd, bytes, nbytes, MSG_DONTWAIT | MSG_NOSIGNAL,
-	    (struct sockaddr *)&to, sizeof(to));
-}
-
 void
 ether_ask(struct ether *ether, const struct ip *whom)
 {
-	struct arp_message message = { .to_mac = { 0 } };
+	struct packet packet = { ether->fd, ether->index, ETH_P_ARP };
+	struct link link = link_of(ether);
+	uint8_t bytes[ARP_BYTES_MAX];
+	struct ip own;
 
-	if (!ether_has(ether, whom))
-		return;
-	memcpy(message.head, request, sizeof(request));
-	memcpy(message.from_mac, ether->mac, ETHER_MAC);
-	memcpy(message.from, ether->own, 4);
-	memcpy(message.to, whom->bytes, 4);
-	send_to(ether, ETH_P_ARP, everybody, &message, sizeof(message));
+	if (ether_has(ether, whom) &&
+	    ip_from_bytes(AF_INET, ether->own, 4, &own))
+		(void)packet_send(&packet, everybody, ETHER_MAC, bytes,
+		    arp_build(&link, &own, NULL, whom, bytes), NULL);
 }
 
 enum packet_origin
 ether_receive(
     struct ether *ether, struct ip *ret_from, uint8_t ret_mac[ETHER_MAC])
 {
-	struct sockaddr_ll from = { 0 };
-	socklen_t length = sizeof(from);
-	struct arp_message message;
-	ssize_t n = recvfrom(ether->fd, &message, sizeof(message), MSG_DONTWAIT,
-	    (struct sockaddr *)&from, &length);
+	struct packet packet = { ether->fd, ether->index, ETH_P_ARP };
+	struct packet_frame frame;
+	struct arp arp;
 
-	if (n < 0)
+	if (!packet_receive(&packet, moment_now(), &frame))
 		return PACKET_NONE;
-	if (n != (ssize_t)sizeof(message) ||
-	    from.sll_pkttype == PACKET_OUTGOING ||
-	    memcmp(message.head, request, 7) != 0 ||
-	    memcmp(message.from_mac, ether->mac, ETHER_MAC) == 0)
+	if (!arp_parse(frame.bytes, frame.size, &arp) ||
+	    arp.nmac != ETHER_MAC ||
+	    memcmp(arp.sender_mac, ether->mac, ETHER_MAC) == 0)
 		return PACKET_FOREIGN;
-	*ret_from = (struct ip){ .family = AF_INET };
-	memcpy(ret_from->bytes, message.from, 4);
-	memcpy(ret_mac, message.from_mac, ETHER_MAC);
+	*ret_from = arp.sender;
+	memcpy(ret_mac, arp.sender_mac, ETHER_MAC);
 	return PACKET_OURS;
 }
 
@@ -202,8 +191,11 @@ void
 ether_send(struct ether *ether, const uint8_t mac[ETHER_MAC],
     const void *packet, size_t npacket)
 {
+	struct packet sender = { ether->fd, ether->index, ETH_P_IP };
+
 	if (ether->fd >= 0)
-		send_to(ether, ETH_P_IP, mac, packet, npacket);
+		(void)packet_send(
+		    &sender, mac, ETHER_MAC, packet, npacket, NULL);
 }
 
 bool
@@ -245,42 +237,13 @@ put_uint16(uint8_t *at, size_t value)
 	at[1] = (uint8_t)value;
 }
 
-static uint32_t
-sum(const uint8_t *bytes, size_t n)
-{
-	uint32_t total = 0;
-
-	for (size_t i = 0; i < n; i++)
-		total += i % 2 == 0 ? (uint32_t)bytes[i] << 8 : bytes[i];
-	return total;
-}
-
-static uint16_t
-fold(uint32_t total)
-{
-	while (total >> 16 != 0)
-		total = (total & 0xffff) + (total >> 16);
-	return (uint16_t)~total;
-}
-
-/* Computes the UDP checksum, which also covers the addresses, the protocol and
- * the length. */
-static uint16_t
-udp_checksum(const struct relay_path *path, const uint8_t *udp, size_t n)
-{
-	uint32_t total = sum(path->from, 4) + sum(path->to, 4) + UDP +
-			 (uint32_t)n + sum(udp, n);
-	uint16_t folded = fold(total);
-
-	return folded == 0 ? 0xffff : folded;
-}
-
 size_t
 ether_build_relayed(const struct relay_path *path, const void *payload,
     size_t npayload, uint8_t *ret_bytes, size_t size)
 {
 	uint8_t *ip = ret_bytes, *udp = ret_bytes + IP_HEADER;
 	size_t n = RELAY_HEADERS + npayload;
+	uint16_t checksum;
 
 	if (n > size || n > UINT16_MAX)
 		return 0;
@@ -292,11 +255,15 @@ ether_build_relayed(const struct relay_path *path, const void *payload,
 	ip[9] = UDP;
 	memcpy(ip + 12, path->from, 4);
 	memcpy(ip + 16, path->to, 4);
-	put_uint16(ip + 10, fold(sum(ip, IP_HEADER)));
+	put_uint16(ip + 10, ip_checksum_end(ip_checksum_add(0, ip, IP_HEADER)));
 	put_uint16(udp, path->port);
 	put_uint16(udp + 2, path->port);
 	put_uint16(udp + 4, UDP_HEADER + npayload);
 	memcpy(udp + UDP_HEADER, payload, npayload);
-	put_uint16(udp + 6, udp_checksum(path, udp, UDP_HEADER + npayload));
+	/* The UDP checksum also covers the protocol, the length, and the
+	 * addresses, which end the IP header. */
+	checksum = ip_checksum_end(
+	    ip_checksum_add((uint32_t)(UDP + n - IP_HEADER), ip + 12, n - 12));
+	put_uint16(udp + 6, checksum == 0 ? 0xffff : checksum);
 	return n;
 }

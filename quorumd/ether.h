@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * ether.h - sends ARP requests, and IPv4 packets to a given hardware address,
- * in the service network. The only file of the quorum device that uses packet
- * sockets.
+ * in the service network.
  *
  * The service network contains both a gateway and an address of this node that
  * corosync uses.

@@ -54,8 +54,7 @@ static bool
 ask_keeper(const struct request *request, struct moment deadline,
     struct answer *answer, struct why *why)
 {
-	struct moment until =
-	    moment_earlier(deadline, moment_after(moment_now(), ASK_MS));
+	struct moment until = moment_within(deadline, ASK_MS);
 	enum client_outcome outcome = client_ask(
 	    request, until, answer, answer_text, sizeof(answer_text), why);
 

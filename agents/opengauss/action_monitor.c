@@ -108,8 +108,7 @@ await_keeper(struct agent_observer *observer, const struct call *call,
     bool (*is_awaited)(const struct agent_facts *), int64_t most_ms,
     struct agent_facts *facts)
 {
-	struct moment until =
-	    moment_earlier(call->deadline, moment_after(moment_now(), most_ms));
+	struct moment until = moment_within(call->deadline, most_ms);
 
 	while (is_awaited(facts) && moment_left_ms(until, moment_now()) > 0) {
 		(void)poll(NULL, 0, KEEPER_POLL_MS);
@@ -210,8 +209,7 @@ tidy_after_upgrade(
 	if (!upgrade_state_is_open(
 		upgrade_state_parse(observer->params->upgrade)) &&
 	    child_call(remove_old_number, &observer->instance,
-		moment_earlier(deadline, moment_after(moment_now(), TIDY_MS)),
-		&change, sizeof(change)) &&
+		moment_within(deadline, TIDY_MS), &change, sizeof(change)) &&
 	    change.text[0] != '\0')
 		log_info("openGauss was upgraded, so %s", change.text);
 }

@@ -293,8 +293,7 @@ report_promotion_over(struct promotion *promotion, const struct call *call)
 static bool
 has_begun(struct promotion *promotion, const struct call *call)
 {
-	struct moment until = moment_earlier(
-	    call->deadline, moment_after(moment_now(), SETTLED_MS));
+	struct moment until = moment_within(call->deadline, SETTLED_MS);
 	struct agent_facts *facts = &promotion->facts;
 
 	do {

@@ -390,10 +390,8 @@ copy_facts_observe(const struct agent_observer *observer,
 	    moment_after(moment_now(), EXAMINED_MS), &copy->source);
 	copy->needed_mb = files->mb;
 	if (copy->cannot_examine_source || files->has_tablespaces)
-		copy_facts_query_source(observer,
-		    moment_earlier(
-			deadline, moment_after(moment_now(), SIZE_MS)),
-		    facts);
+		copy_facts_query_source(
+		    observer, moment_within(deadline, SIZE_MS), facts);
 	measure_room(&observer->instance, deadline, inspection);
 	find_missing_place(&observer->instance, inspection);
 	kept_copy_find_damaged(&observer->instance, copy->damaged_copy,

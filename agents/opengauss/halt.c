@@ -99,8 +99,7 @@ drain(struct session *session, struct moment until)
 static bool
 await_drained(const struct instance *instance, struct moment deadline)
 {
-	struct moment until =
-	    moment_earlier(deadline, moment_after(moment_now(), DRAIN_MS));
+	struct moment until = moment_within(deadline, DRAIN_MS);
 	enum session_failure failure;
 	struct session *session = session_open(instance, until, &failure, NULL);
 	bool is_drained = session != NULL && drain(session, until);
@@ -166,8 +165,7 @@ await_end(const struct instance *instance, pid_t postmaster, int fd,
 		    !shutdown_is_over(instance, postmaster, until))
 			continue;
 		is_over = true;
-		until =
-		    moment_earlier(until, moment_after(moment_now(), EXIT_MS));
+		until = moment_within(until, EXIT_MS);
 	}
 	return ended || is_over;
 }
@@ -176,8 +174,7 @@ static void
 await_safe_shutdown(pid_t postmaster, struct moment until)
 {
 	if (!shutdown_await_moment(
-		postmaster, moment_earlier(share_of_time(until, 25),
-				moment_after(moment_now(), MOMENT_MS))))
+		postmaster, moment_within(share_of_time(until, 25), MOMENT_MS)))
 		log_warning(
 		    "The server's thread txnsnapcapturer stays busy: the shutdown may take 30 s longer");
 }
@@ -375,8 +372,7 @@ halt(struct agent_observer *observer, enum halt_until until,
 		    instance->datadir);
 	else if (patience == PATIENCE_SHORT)
 		ask_to_stop(instance, until,
-		    moment_earlier(deadline,
-			moment_after(moment_now(), SHORT_PATIENCE_MS)));
+		    moment_within(deadline, SHORT_PATIENCE_MS));
 	else
 		ask_to_stop(instance, until, deadline);
 	/* Kill all remaining processes, including children and threads that are

@@ -199,10 +199,9 @@ send_request(const struct agent_observer *observer, struct request *request,
 {
 	const char *resource = observer->resource;
 	bool late = was_late(resource);
-	struct moment until =
-	    late && !observer->needs_keeper
-		? moment_earlier(deadline, moment_after(moment_now(), LATE_MS))
-		: deadline;
+	struct moment until = late && !observer->needs_keeper
+				  ? moment_within(deadline, LATE_MS)
+				  : deadline;
 	enum client_outcome outcome;
 
 	request->database = resource;
@@ -573,9 +572,7 @@ ask_region(const struct agent_observer *observer, struct moment deadline,
 	struct why why;
 
 	request.database = observer->resource;
-	return client_ask(&request,
-		   moment_earlier(
-		       deadline, moment_after(moment_now(), REGION_MS)),
+	return client_ask(&request, moment_within(deadline, REGION_MS),
 		   ret_answer, NULL, 0, &why) == CLIENT_ANSWERED &&
 	       ret_answer->kind == ANSWER_DONE;
 }

@@ -87,8 +87,7 @@ is_zombie(pid_t pid)
 static void
 await_reaped(const struct instance *instance, struct moment deadline)
 {
-	struct moment until =
-	    moment_earlier(deadline, moment_after(moment_now(), REAPED_MS));
+	struct moment until = moment_within(deadline, REAPED_MS);
 	struct pid_file file;
 
 	if (!server_pid_file_read(instance, &file))

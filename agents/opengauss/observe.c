@@ -354,8 +354,7 @@ void
 observe_database(struct agent_observer *observer, struct moment deadline,
     struct agent_facts *ret_facts)
 {
-	struct moment until =
-	    moment_earlier(deadline, moment_after(moment_now(), ANSWER_MS));
+	struct moment until = moment_within(deadline, ANSWER_MS);
 
 	observe_process(observer, ret_facts);
 	if (ret_facts->presence != PROCESS_RUNNING) {

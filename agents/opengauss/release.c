@@ -237,8 +237,7 @@ static bool
 reload_settings(const struct instance *instance, const char *names,
     struct moment deadline, struct why *why)
 {
-	struct moment until =
-	    moment_earlier(deadline, moment_after(moment_now(), RELOAD_MS));
+	struct moment until = moment_within(deadline, RELOAD_MS);
 	pid_t pid;
 
 	if (process_find(instance, &pid) != PROCESS_RUNNING)

@@ -101,8 +101,7 @@ receive_files(const char *resource, struct moment deadline,
 
 	ret_files->nreceived = 0;
 	while (request_piece(resource, ret_files->nreceived,
-	    moment_earlier(deadline, moment_after(moment_now(), WAIT_MS)),
-	    &settings, ret_has_keeper)) {
+	    moment_within(deadline, WAIT_MS), &settings, ret_has_keeper)) {
 		if (settings.piece.kind == PIECE_REFUSED)
 			return why_fail(why, "%.200s", settings.piece.text);
 		if (primary_settings_collect(ret_files, &settings))
@@ -211,8 +210,7 @@ fetch_conf(const char *resource, struct moment deadline,
     bool *ret_has_keeper, struct why *why)
 {
 	char name[NODE_NAME_MAX] = "";
-	struct moment until =
-	    moment_earlier(deadline, moment_after(moment_now(), NAMED_MS));
+	struct moment until = moment_within(deadline, NAMED_MS);
 	struct standby_node node = { .name = name };
 
 	(void)pacemaker_node_name(name, deadline, NULL);

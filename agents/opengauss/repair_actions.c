@@ -296,8 +296,7 @@ query_source_name(const struct instance *instance, const char *source,
 
 		if (!is_source(&question.peer, source) ||
 		    !owner_call(instance, query_name_in_child, &question,
-			moment_earlier(deadline, moment_after(moment_now(),
-						     patience_ms[i / npeers])),
+			moment_within(deadline, patience_ms[i / npeers]),
 			ret_name, TABLESPACE_NAME_MAX))
 			continue;
 		ret_name[TABLESPACE_NAME_MAX - 1] = '\0';
@@ -657,8 +656,7 @@ give_up_dump(struct agent_observer *observer, struct moment deadline)
 	    "The rebuild does not wait for the dump of the dead server");
 	for (int i = 0; i < npids; i++)
 		(void)kill(pids[i], SIGKILL);
-	deadline =
-	    moment_earlier(deadline, moment_after(moment_now(), BRIEF_MS));
+	deadline = moment_within(deadline, BRIEF_MS);
 	while (!halt_await_exit(&observer->instance, deadline) &&
 	       moment_left_ms(deadline, moment_now()) > 0)
 		(void)poll(NULL, 0, EXIT_POLL_MS);

@@ -19,7 +19,6 @@
 #include "agents/vip/params.h"
 #include "fencing/fenced_marker.h"
 #include "lib/log.h"
-#include "lib/nlmsg.h"
 #include "ocf/agent.h"
 #include "ocf/pacemaker.h"
 
@@ -37,9 +36,7 @@ link_of(const struct vip_facts *facts)
 {
 	struct address_location location;
 
-	return decide_location(facts, &location) == LOCATION_FOUND
-		   ? location.link
-		   : NULL;
+	return decide_location(facts, &location, NULL) ? location.link : NULL;
 }
 
 /*
@@ -53,9 +50,8 @@ last_probe_time(const struct vip_params *params, const struct call *call)
 	int64_t round_ms =
 	    AGAIN_MS + (int64_t)params->probe_tries * params->probe_wait_ms;
 
-	return moment_earlier(moment_after(call->deadline, -round_ms),
-	    moment_after(
-		moment_now(), (int64_t)params->probe_patience_s * 1000));
+	return moment_within(moment_after(call->deadline, -round_ms),
+	    (int64_t)params->probe_patience_s * 1000);
 }
 
 /*
@@ -111,8 +107,7 @@ fence_the_holder(struct vip_facts *facts, const struct vip_params *params,
 static void
 end_client_reset(const struct target *target, struct moment deadline)
 {
-	struct moment until =
-	    moment_earlier(deadline, moment_after(moment_now(), RESET_END_MS));
+	struct moment until = moment_within(deadline, RESET_END_MS);
 
 	if (!client_reset_end(&target->ip, until))
 		log_warning(
@@ -126,19 +121,15 @@ add_address(
 {
 	const struct target *target = &facts->target;
 	char label[NIC_NAME_MAX * 2];
-	struct nlmsg_socket netlink;
 	struct address_location location;
 	int result;
 
-	(void)decide_location(facts, &location);
+	(void)decide_location(facts, &location, NULL);
 	snprintf(label, sizeof(label), "%s:%s", location.link->name,
 	    target->iflabel);
-	if (!netlink_open(&netlink, deadline, why))
-		return -EIO;
 	result =
-	    netlink_add_address(&netlink, location.link->index, &target->ip,
+	    netlink_add_address(deadline, location.link->index, &target->ip,
 		location.prefix, target->iflabel[0] == '\0' ? NULL : label);
-	nlmsg_close(&netlink);
 	if (result == 0)
 		log_info("%s/%u is on %s now", target->text, location.prefix,
 		    location.link->name);
@@ -185,25 +176,11 @@ notify_clients(const struct vip_facts *facts, const struct vip_params *params)
 		    facts->target.text, why.text);
 }
 
-/* Checks that the kernel has the address as configured. */
-static enum ocf_status
-verify_address(
-    const struct target *target, struct moment deadline, struct why *why)
-{
-	struct vip_facts facts;
-	enum health_verdict health;
-
-	if (!observe_host(target, deadline, &facts, why))
-		return OCF_ERR_GENERIC;
-	health = decide_health(&facts);
-	decide_health_explain(health, &facts, why);
-	return health == HEALTH_GOOD ? OCF_SUCCESS : OCF_ERR_GENERIC;
-}
-
 static enum ocf_status
 acquire_address(const struct vip_facts *facts, const struct vip_params *params,
     const struct call *call, struct why *why)
 {
+	struct vip_facts after;
 	int result;
 
 	end_client_reset(&facts->target, call->deadline);
@@ -211,7 +188,11 @@ acquire_address(const struct vip_facts *facts, const struct vip_params *params,
 	if (result != 0 && result != -EEXIST)
 		return OCF_ERR_GENERIC;
 	notify_clients(facts, params);
-	return verify_address(&facts->target, call->deadline, why);
+	/* Check that the kernel has the address as configured. */
+	return observe_host(&facts->target, call->deadline, &after, why) &&
+		       decide_health(&after, why) == OCF_SUCCESS
+		   ? OCF_SUCCESS
+		   : OCF_ERR_GENERIC;
 }
 
 /* Returns true if no other node can have the address, so that this one may take
@@ -226,20 +207,6 @@ may_have(const struct target *target, const struct vip_params *params,
 		   call->deadline, ret_is_vacated, why);
 }
 
-static void
-remove_address(const struct vip_facts *facts, struct moment deadline)
-{
-	struct nlmsg_socket netlink;
-	struct address_location location;
-
-	(void)decide_location(facts, &location);
-	if (!netlink_open(&netlink, deadline, NULL))
-		return;
-	(void)netlink_delete_address(
-	    &netlink, location.link->index, &facts->target.ip, location.prefix);
-	nlmsg_close(&netlink);
-}
-
 /*
  * Adds the address first and probes the network afterwards, because clients are
  * waiting. This is for an address that the previous holder certainly no longer
@@ -249,11 +216,12 @@ static bool
 acquire_before_probe(const struct target *target,
     const struct vip_params *params, const struct call *call)
 {
+	struct address_location location;
 	struct vip_facts facts;
 	struct why why;
 
 	if (!observe_host(target, call->deadline, &facts, &why) ||
-	    decide_acquire(&facts) != ACQUIRE_NOW ||
+	    decide_acquire(&facts, NULL) != ACQUIRE_NOW ||
 	    acquire_address(&facts, params, call, &why) != OCF_SUCCESS)
 		return false;
 	if (params->probe_tries == 0 ||
@@ -263,7 +231,9 @@ acquire_before_probe(const struct target *target,
 		return true;
 	log_warning("%s is given back: %s answers for it as well", target->text,
 	    facts.prober_mac);
-	remove_address(&facts, call->deadline);
+	if (decide_location(&facts, &location, NULL))
+		(void)netlink_delete_address(call->deadline,
+		    location.link->index, &target->ip, location.prefix);
 	return false;
 }
 
@@ -290,8 +260,7 @@ start_address(
 	if (!observe_host(&target, call->deadline, &facts, why))
 		return OCF_ERR_GENERIC;
 	facts.wants_probe = params->probe_tries > 0;
-	verdict = decide_acquire(&facts);
-	if (verdict == ACQUIRE_PROBE_FIRST) {
+	if (decide_acquire(&facts, NULL) == ACQUIRE_PROBE_FIRST) {
 		if (!probe_network(&facts, params, call, why) ||
 		    !may_have(&target, params, call, NULL, why))
 			return OCF_ERR_GENERIC;
@@ -300,9 +269,8 @@ start_address(
 		    (!fence_the_holder(&facts, params, call, why) ||
 			!may_have(&target, params, call, NULL, why)))
 			return OCF_ERR_GENERIC;
-		verdict = decide_acquire(&facts);
 	}
-	decide_acquire_explain(verdict, &facts, why);
+	verdict = decide_acquire(&facts, why);
 	if (verdict == ACQUIRE_ALREADY_HELD)
 		notify_clients(&facts, params);
 	if (verdict != ACQUIRE_NOW)

@@ -16,7 +16,6 @@
 #include "agents/vip/observe.h"
 #include "agents/vip/params.h"
 #include "lib/log.h"
-#include "lib/nlmsg.h"
 #include "lib/sock_diag.h"
 #include "ocf/agent.h"
 
@@ -51,8 +50,7 @@ static void
 reset_connections(
     const struct target *target, struct moment deadline, bool warn)
 {
-	struct moment until =
-	    moment_earlier(deadline, moment_after(moment_now(), RESET_MS));
+	struct moment until = moment_within(deadline, RESET_MS);
 	struct why why = { "" };
 	unsigned nreset;
 
@@ -95,7 +93,7 @@ protect_followers(const struct holder *holder)
 }
 
 static bool
-remove_address(struct nlmsg_socket *netlink, const struct target *target,
+remove_address(struct moment deadline, const struct target *target,
     const struct holder *holder, struct why *why)
 {
 	int result;
@@ -103,7 +101,7 @@ remove_address(struct nlmsg_socket *netlink, const struct target *target,
 	if (holder->nfollowers > 0)
 		protect_followers(holder);
 	result = netlink_delete_address(
-	    netlink, holder->link.index, &target->ip, holder->prefix);
+	    deadline, holder->link.index, &target->ip, holder->prefix);
 	if (result == 0 || result == -EADDRNOTAVAIL || result == -ENODEV) {
 		log_info(
 		    "%s is no longer on %s", target->text, holder->link.name);
@@ -117,7 +115,7 @@ remove_address(struct nlmsg_socket *netlink, const struct target *target,
  * meanwhile. */
 static bool
 remove_everywhere(
-    struct nlmsg_socket *netlink, struct vip_facts *facts, struct why *why)
+    struct moment deadline, struct vip_facts *facts, struct why *why)
 {
 	const struct target target = facts->target;
 
@@ -128,9 +126,9 @@ remove_everywhere(
 			    target.text, facts->holders[0].link.name);
 		for (unsigned i = 0; i < facts->nholders; i++)
 			if (!remove_address(
-				netlink, &target, &facts->holders[i], why))
+				deadline, &target, &facts->holders[i], why))
 				return false;
-		if (!observe_host(&target, netlink->deadline, facts, why))
+		if (!observe_host(&target, deadline, facts, why))
 			return false;
 	}
 	return true;
@@ -143,11 +141,11 @@ remove_everywhere(
  * reset.
  */
 static void
-reset_while_here(struct nlmsg_socket *netlink, const struct vip_facts *facts)
+reset_while_here(struct moment deadline, const struct vip_facts *facts)
 {
 	for (unsigned i = 0; i < facts->nholders; i++) {
 		int result = netlink_silence_address(
-		    netlink, facts->holders[i].link.index, &facts->target.ip);
+		    deadline, facts->holders[i].link.index, &facts->target.ip);
 
 		if (result != 0)
 			log_info(
@@ -155,7 +153,7 @@ reset_while_here(struct nlmsg_socket *netlink, const struct vip_facts *facts)
 			    facts->target.text, facts->holders[i].link.name,
 			    strerror(-result));
 	}
-	reset_connections(&facts->target, netlink->deadline, true);
+	reset_connections(&facts->target, deadline, true);
 }
 
 /*
@@ -196,29 +194,24 @@ static bool
 release_address(const struct vip_params *params, struct vip_facts *facts,
     struct moment deadline, struct why *why)
 {
-	struct nlmsg_socket netlink;
 	struct client_reset reset = { 0 };
-	struct moment until =
-	    moment_earlier(deadline, moment_after(moment_now(), LOCK_MS));
+	struct moment until = moment_within(deadline, LOCK_MS);
 	int lock_fd;
 	bool gone;
 
-	if (!netlink_open(&netlink, deadline, why))
-		return false;
 	if (background_lock_address(&facts->target.ip, until, &lock_fd) ==
 	    ADDRESS_LOCK_BUSY)
 		log_warning(
 		    "Another process still announces %s", facts->target.text);
 	if (params->reset_connections) {
 		listen_for_latecomers(&reset, facts);
-		reset_while_here(&netlink, facts);
+		reset_while_here(deadline, facts);
 	}
-	gone = remove_everywhere(&netlink, facts, why);
+	gone = remove_everywhere(deadline, facts, why);
 	if (gone)
 		refuse_late_clients(&reset, facts->target.text, lock_fd);
 	client_reset_close(&reset);
 	background_unlock_address(lock_fd);
-	nlmsg_close(&netlink);
 	return gone;
 }
 
@@ -231,7 +224,7 @@ static void
 serve_until_checkpoint(const struct vip_params *params,
     const struct vip_facts *facts, struct moment deadline)
 {
-	if (decide_health(facts) == HEALTH_GOOD)
+	if (decide_health(facts, NULL) == OCF_SUCCESS)
 		address_permit_await_checkpoint(params->database,
 		    moment_share(deadline, moment_now(), CHECKPOINT_SHARE));
 }

@@ -15,7 +15,7 @@
 enum ocf_status
 action_monitor(const void *params, const struct call *call, struct why *why)
 {
-	enum health_verdict verdict;
+	enum ocf_status status;
 	struct target target;
 	struct vip_facts facts;
 
@@ -24,11 +24,10 @@ action_monitor(const void *params, const struct call *call, struct why *why)
 		return OCF_ERR_CONFIGURED;
 	if (!observe_host(&target, call->deadline, &facts, why))
 		return OCF_ERR_GENERIC;
-	verdict = decide_health(&facts);
-	if (verdict == HEALTH_GOOD)
+	status = decide_health(&facts, why);
+	if (status == OCF_SUCCESS)
 		background_create_lock(&target.ip);
-	decide_health_explain(verdict, &facts, why);
-	return decide_health_status(verdict);
+	return status;
 }
 
 /* Below this OCF_CHECK_LEVEL, validate-all does not check the host. */
@@ -37,33 +36,15 @@ action_monitor(const void *params, const struct call *call, struct why *why)
 #define LEVEL_NETWORK 20
 
 /*
- * Decides whether this host could take the address, and probes the network if
- * requested. If the probes cannot be sent, no conflict is reported.
- */
-static enum acquire_verdict
-judge_acquisition(struct vip_facts *facts, const struct vip_params *params,
-    const struct link *link, const struct call *call, struct why *why)
-{
-	facts->wants_probe =
-	    call->check_level >= LEVEL_NETWORK && params->probe_tries > 0;
-	if (decide_acquire(facts) == ACQUIRE_PROBE_FIRST &&
-	    !observe_conflict(facts, link, params, call->deadline, why)) {
-		why->text[0] = '\0';
-		return ACQUIRE_PROBE_FIRST;
-	}
-	return decide_acquire(facts);
-}
-
-/*
  * Reports the errors that the start action would report, except for conditions
  * that may change before a start.
  */
 enum ocf_status
 action_validate_all(
-    const void *params, const struct call *call, struct why *why)
+    const void *params_any, const struct call *call, struct why *why)
 {
-	enum location_verdict verdict;
-	enum acquire_verdict acquisition;
+	const struct vip_params *params = params_any;
+	enum acquire_verdict verdict;
 	struct target target;
 	struct vip_facts facts;
 	struct address_location location;
@@ -74,17 +55,17 @@ action_validate_all(
 		return OCF_SUCCESS;
 	if (!observe_host(&target, call->deadline, &facts, why))
 		return OCF_ERR_GENERIC;
-	verdict = decide_location(&facts, &location);
-	decide_location_explain(verdict, &facts, why);
-	if (verdict != LOCATION_FOUND)
+	if (!decide_location(&facts, &location, why))
 		return OCF_ERR_ARGS;
-	acquisition =
-	    judge_acquisition(&facts, params, location.link, call, why);
-	if (acquisition != ACQUIRE_LABEL_TOO_LONG &&
-	    acquisition != ACQUIRE_CONFLICT)
-		return OCF_SUCCESS;
-	decide_acquire_explain(acquisition, &facts, why);
-	return decide_acquire_status(acquisition);
+	facts.wants_probe =
+	    call->check_level >= LEVEL_NETWORK && params->probe_tries > 0;
+	/* If the probes cannot be sent, no conflict is reported. */
+	if (decide_acquire(&facts, NULL) == ACQUIRE_PROBE_FIRST)
+		(void)observe_conflict(
+		    &facts, location.link, params, call->deadline, NULL);
+	verdict = decide_acquire(&facts, why);
+	return verdict == ACQUIRE_NOT_NOW ? OCF_SUCCESS
+					  : decide_acquire_status(verdict);
 }
 
 static const struct agent_action actions[] = {

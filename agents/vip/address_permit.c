@@ -94,9 +94,8 @@ static bool
 ask_keeper(const struct request *request, struct moment deadline,
     struct answer *answer, enum client_outcome *ret_outcome, struct why *why)
 {
-	*ret_outcome = client_ask(request,
-	    moment_earlier(deadline, moment_after(moment_now(), ASK_MS)),
-	    answer, NULL, 0, why);
+	*ret_outcome = client_ask(
+	    request, moment_within(deadline, ASK_MS), answer, NULL, 0, why);
 	if (*ret_outcome != CLIENT_ANSWERED)
 		return false;
 	*why = answer->why;
@@ -181,7 +180,6 @@ address_permit_left(
 	if (is_none(database))
 		return;
 	request = make_request(REQUEST_ADDRESS_LEFT, address, database);
-	(void)client_ask(&request,
-	    moment_earlier(deadline, moment_after(moment_now(), LEFT_MS)),
-	    &answer, NULL, 0, &why);
+	(void)client_ask(
+	    &request, moment_within(deadline, LEFT_MS), &answer, NULL, 0, &why);
 }

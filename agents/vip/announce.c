@@ -6,31 +6,33 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "agents/vip/arp_ndisc.h"
 #include "agents/vip/background.h"
 #include "agents/vip/netlink.h"
 #include "agents/vip/observe.h"
-#include "agents/vip/packet.h"
+#include "lib/arp_ndisc.h"
 #include "lib/moment.h"
-#include "lib/nlmsg.h"
+#include "lib/packet.h"
 
 #define LOCK_MS  100
 #define SPARE_MS 1000
 /* Timeout for listing the neighbours, which normally takes microseconds. */
 #define NEIGHBOURS_MS 100
 
+/*
+ * Sends gratuitous ARP as a request and as a reply, because some switches and
+ * firewalls ignore one kind. Linux recognizes a gratuitous reply only if it is
+ * addressed to the sender itself.
+ */
 static bool
 send_arp(struct packet *packet, const struct link *link, const struct ip *ip,
     struct why *why)
 {
 	uint8_t bytes[ARP_BYTES_MAX];
-	size_t size = arp_build_announcement(link, ip, false, bytes);
 
-	if (!packet_send(packet, link->broadcast, link->nmac, bytes, size, why))
-		return false;
-	size = arp_build_announcement(link, ip, true, bytes);
-	return packet_send(
-	    packet, link->broadcast, link->nmac, bytes, size, why);
+	return packet_send(packet, link->broadcast, link->nmac, bytes,
+		   arp_build(link, ip, NULL, ip, bytes), why) &&
+	       packet_send(packet, link->broadcast, link->nmac, bytes,
+		   arp_build(link, ip, link->mac, ip, bytes), why);
 }
 
 /* Returns true if this host forwards IPv6 packets. If such a host does not set
@@ -89,7 +91,7 @@ static void
 ask_once(struct round *round, const struct ip *wanted)
 {
 	uint8_t bytes[ARP_BYTES_MAX];
-	size_t size = arp_build_question(round->link, round->ip, wanted, bytes);
+	size_t size = arp_build(round->link, round->ip, NULL, wanted, bytes);
 
 	if (!round->has_asked)
 		round->has_asked =
@@ -110,7 +112,7 @@ notify_neighbour(const struct netlink_neighbour *neighbour, void *context)
 		return;
 	if (round->ip->family == AF_INET) {
 		ask_once(round, &neighbour->ip);
-		size = arp_build_answer(round->link, round->ip, neighbour->mac,
+		size = arp_build(round->link, round->ip, neighbour->mac,
 		    &neighbour->ip, bytes);
 	} else {
 		size = ndisc_build_question(
@@ -134,13 +136,9 @@ notify_neighbours(
 		.is_router = ip->family == AF_INET6 && is_router(link) };
 	struct netlink_visitor visitor = { .neighbour = notify_neighbour,
 		.context = &round };
-	struct nlmsg_socket netlink;
 
-	if (!netlink_open(
-		&netlink, moment_after(moment_now(), NEIGHBOURS_MS), NULL))
-		return;
-	(void)netlink_list_neighbours(&netlink, ip->family, &visitor);
-	nlmsg_close(&netlink);
+	(void)netlink_list(
+	    moment_after(moment_now(), NEIGHBOURS_MS), ip->family, &visitor);
 }
 
 bool
@@ -167,8 +165,7 @@ static bool
 announce_if_here(
     const struct link *link, const struct ip *ip, struct moment end)
 {
-	struct moment until =
-	    moment_earlier(end, moment_after(moment_now(), LOCK_MS));
+	struct moment until = moment_within(end, LOCK_MS);
 	int fd;
 	enum address_lock lock = background_lock_address(ip, until, &fd);
 	bool here = observe_is_here(link, ip, end);
@@ -190,17 +187,17 @@ repeat_announcements(const struct link *link, const struct ip *ip,
 	struct moment due = moment_now();
 	struct moment end =
 	    moment_after(due, (int64_t)times * interval_ms + SPARE_MS);
-	struct nlmsg_socket events;
+	int events = netlink_open_events();
 
-	if (!netlink_open_events(&events, end, NULL))
+	if (events < 0)
 		return;
 	for (unsigned i = 0; i < times; i++) {
 		due = moment_after(due, interval_ms);
-		if (!observe_stays_until(&events, link, ip, due) ||
+		if (!observe_stays_until(events, link, ip, due) ||
 		    !announce_if_here(link, ip, end))
 			break;
 	}
-	nlmsg_close(&events);
+	close(events);
 }
 
 bool

@@ -8,10 +8,10 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "agents/vip/arp_ndisc.h"
 #include "agents/vip/background.h"
 #include "agents/vip/netlink.h"
 #include "agents/vip/observe.h"
+#include "lib/arp_ndisc.h"
 #include "lib/ip.h"
 #include "lib/moment.h"
 #include "lib/nlmsg.h"
@@ -412,30 +412,14 @@ is_away(const struct ip *ip, struct moment end)
  * reset.
  */
 static bool
-is_address_still_absent(
-    struct nlmsg_socket *events, const struct ip *ip, struct moment end)
+is_address_still_absent(int events, const struct ip *ip, struct moment end)
 {
-	struct pollfd pollfd = { .fd = events->fd, .events = POLLIN };
+	struct pollfd pollfd = { .fd = events, .events = POLLIN };
 
 	if (poll(&pollfd, 1, 0) == 0)
 		return true;
 	nlmsg_drain(events);
 	return is_away(ip, end);
-}
-
-static bool
-is_claim(const struct reset_listener *listener,
-    const struct packet_frame *frame, const struct ip *ip)
-{
-	struct ndisc ndisc;
-	struct arp arp;
-
-	if (ip->family == AF_INET)
-		return arp_parse(frame->bytes, frame->size, &arp) &&
-		       arp_claims(&arp, &listener->link, ip);
-	return frame->nmac == NDISC_MAC &&
-	       ndisc_parse(frame->bytes, frame->size, &ndisc) &&
-	       ndisc_claims(&ndisc, &listener->link, frame->from, ip);
 }
 
 /*
@@ -448,7 +432,7 @@ receive_claim(struct reset_listener *listener, const struct ip *ip)
 	struct packet_frame frame;
 
 	while (packet_receive(&listener->neighbours, moment_now(), &frame))
-		if (is_claim(listener, &frame, ip))
+		if (arp_ndisc_read_claim(&frame, &listener->link, ip).is_used)
 			return true;
 	return false;
 }
@@ -458,8 +442,8 @@ receive_claim(struct reset_listener *listener, const struct ip *ip)
  * process must stop.
  */
 static bool
-answer_segment(struct reset_listener *listener, struct nlmsg_socket *events,
-    const struct ip *ip, struct moment end)
+answer_segment(struct reset_listener *listener, int events, const struct ip *ip,
+    struct moment end)
 {
 	uint8_t bytes[TCP_RESET_BYTES_MAX];
 	struct packet_frame frame;
@@ -483,14 +467,13 @@ answer_segment(struct reset_listener *listener, struct nlmsg_socket *events,
 
 /* Waits for any event. Returns false on timeout. */
 static bool
-wait_for_event(struct client_reset *reset, struct nlmsg_socket *events,
-    struct moment until)
+wait_for_event(struct client_reset *reset, int events, struct moment until)
 {
 	struct pollfd fds[1 + 2 * HOLDERS_MAX];
 	nfds_t nfds = 0;
 	int64_t left = moment_left_ms(until, moment_now());
 
-	fds[nfds++] = (struct pollfd){ .fd = events->fd, .events = POLLIN };
+	fds[nfds++] = (struct pollfd){ .fd = events, .events = POLLIN };
 	for (unsigned i = 0; i < reset->nlisteners; i++) {
 		struct reset_listener *listener = &reset->listeners[i];
 
@@ -507,8 +490,7 @@ wait_for_event(struct client_reset *reset, struct nlmsg_socket *events,
  * this or another host has the address again, so that the process must stop.
  */
 static bool
-answer_all(
-    struct client_reset *reset, struct nlmsg_socket *events, struct moment end)
+answer_all(struct client_reset *reset, int events, struct moment end)
 {
 	const struct ip *ip = &reset->ip;
 
@@ -525,8 +507,7 @@ answer_all(
  * Repeatedly makes clients with existing connections send a packet,
  * because packets may be lost. */
 static void
-refuse_clients(
-    struct client_reset *reset, struct nlmsg_socket *events, struct moment end)
+refuse_clients(struct client_reset *reset, int events, struct moment end)
 {
 	struct moment next = moment_now();
 
@@ -547,13 +528,13 @@ static void
 run_child(struct client_reset *reset, int lock_fd)
 {
 	struct moment now = moment_now(), end = moment_after(now, LIFETIME_MS);
-	struct nlmsg_socket events;
+	int events;
 
 	if (!background_register(lock_fd, moment_after(now, REGISTER_MS)) ||
-	    !netlink_open_events(&events, end, NULL))
+	    (events = netlink_open_events()) < 0)
 		return;
-	refuse_clients(reset, &events, end);
-	nlmsg_close(&events);
+	refuse_clients(reset, events, end);
+	close(events);
 }
 
 bool

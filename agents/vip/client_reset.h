@@ -19,7 +19,7 @@
 #include <stdint.h>
 
 #include "agents/vip/facts.h"
-#include "agents/vip/packet.h"
+#include "lib/packet.h"
 
 struct tcp_connection;
 struct ip;

@@ -71,8 +71,7 @@ enum ocf_status
 elsewhere_status(
     enum ocf_status status, const struct call *call, struct why *why)
 {
-	struct moment deadline = moment_earlier(
-	    call->deadline, moment_after(moment_now(), PACEMAKER_MS));
+	struct moment deadline = moment_within(call->deadline, PACEMAKER_MS);
 	char mark[ATTRIBUTE_MAX], value[24], self[NODE_NAME_MAX];
 	struct attribute failed = { mark, value };
 	int64_t now_s = time(NULL);

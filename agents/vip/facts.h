@@ -12,25 +12,12 @@
 #include <stdint.h>
 
 #include "agents/vip/params.h"
+#include "lib/packet.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 
-#define MAC_MAX      20 /* in bytes: InfiniBand has 20, Ethernet 6 */
 #define HOLDERS_MAX  8
 #define NETWORKS_MAX 32
-
-/* An interface. */
-struct link {
-	int index; /* 0: unknown */
-	char name[NIC_NAME_MAX];
-	bool up;           /* switched on */
-	bool running;      /* has carrier */
-	bool resolves;     /* uses ARP or neighbour discovery */
-	unsigned hardware; /* ARPHRD_... */
-	unsigned nmac;     /* length of mac and broadcast */
-	uint8_t mac[MAC_MAX];
-	uint8_t broadcast[MAC_MAX];
-};
 
 /* An interface that has the address now. */
 struct holder {

@@ -18,43 +18,74 @@
 
 #define LIST_TRIES 5
 
-/*
- * Reads an address's flags. The caller prefers IFA_FLAGS, because the flags in
- * ifaddrmsg have only 8 bits.
- */
-static void
-read_flags(uint32_t flags, struct netlink_address *address)
+/* The attributes of a message by type; NULL: absent. We need none of a higher
+ * type. */
+struct attributes {
+	const struct rtattr *of[32];
+};
+
+/* Copies the fixed header of a message, and finds the attributes behind it. */
+static bool
+split(const void *body, size_t size, void *ret_head, size_t nhead,
+    struct attributes *ret_attributes)
 {
-	address->tentative = flags & IFA_F_TENTATIVE;
-	address->dad_failed = flags & IFA_F_DADFAILED;
-	/* For IPv6, the bit of IFA_F_SECONDARY means "temporary" instead. */
-	address->secondary =
-	    address->ip.family == AF_INET && flags & IFA_F_SECONDARY;
+	long left = (long)size - (long)NLMSG_ALIGN(nhead);
+
+	if (left < 0)
+		return false;
+	memcpy(ret_head, body, nhead);
+	*ret_attributes = (struct attributes){ 0 };
+	for (const struct rtattr *one =
+		 (const void *)((const char *)body + NLMSG_ALIGN(nhead));
+	     RTA_OK(one, left); one = RTA_NEXT(one, left))
+		if (one->rta_type < sizeof(ret_attributes->of) / sizeof(one))
+			ret_attributes->of[one->rta_type] = one;
+	return true;
+}
+
+/* Returns the number of bytes copied: 0 if they are absent or do not fit. */
+static unsigned
+read_bytes(const struct rtattr *attribute, void *ret_bytes, size_t size)
+{
+	if (attribute == NULL || RTA_PAYLOAD(attribute) > size)
+		return 0;
+	memcpy(ret_bytes, RTA_DATA(attribute), RTA_PAYLOAD(attribute));
+	return (unsigned)RTA_PAYLOAD(attribute);
+}
+
+static uint32_t
+read_u32(const struct rtattr *attribute, uint32_t fallback)
+{
+	uint32_t value;
+
+	return read_bytes(attribute, &value, 4) == 4 ? value : fallback;
+}
+
+/* Returns an address of family 0 if there is none. */
+static struct ip
+read_ip(const struct rtattr *attribute, int family)
+{
+	struct ip ip = { 0 };
+
+	if (attribute != NULL)
+		ip_from_bytes(
+		    family, RTA_DATA(attribute), RTA_PAYLOAD(attribute), &ip);
+	return ip;
 }
 
 bool
 netlink_parse_address(
     const void *body, size_t size, struct netlink_address *ret_address)
 {
-	struct nlmsg_cursor cursor = { body, size };
 	struct netlink_address address = { 0 };
-	struct nlmsg_attr attr;
+	struct attributes found;
 	struct ifaddrmsg head;
 	uint32_t flags;
 
-	if (!nlmsg_head(&cursor, &head, sizeof(head)))
+	if (!split(body, size, &head, sizeof(head), &found))
 		return false;
-	flags = head.ifa_flags;
-	while (nlmsg_next_attr(&cursor, &attr)) {
-		if (attr.type == IFA_ADDRESS)
-			ip_from_bytes(head.ifa_family, attr.data, attr.size,
-			    &address.network);
-		else if (attr.type == IFA_LOCAL)
-			ip_from_bytes(
-			    head.ifa_family, attr.data, attr.size, &address.ip);
-		else if (attr.type == IFA_FLAGS)
-			(void)nlmsg_u32(&attr, &flags);
-	}
+	address.network = read_ip(found.of[IFA_ADDRESS], head.ifa_family);
+	address.ip = read_ip(found.of[IFA_LOCAL], head.ifa_family);
 	/* For IPv6, the kernel sends IFA_LOCAL only if there is a peer. */
 	if (address.ip.family == 0)
 		address.ip = address.network;
@@ -66,45 +97,37 @@ netlink_parse_address(
 		return false;
 	address.index = (int)head.ifa_index;
 	address.prefix = head.ifa_prefixlen;
-	read_flags(flags, &address);
+	/* The flags in ifaddrmsg have only 8 bits. */
+	flags = read_u32(found.of[IFA_FLAGS], head.ifa_flags);
+	address.tentative = flags & IFA_F_TENTATIVE;
+	address.dad_failed = flags & IFA_F_DADFAILED;
+	/* For IPv6, the bit of IFA_F_SECONDARY means "temporary" instead. */
+	address.secondary =
+	    address.ip.family == AF_INET && flags & IFA_F_SECONDARY;
 	*ret_address = address;
 	return true;
-}
-
-static void
-read_mac(const struct nlmsg_attr *attr, struct link *link, uint8_t *ret_mac)
-{
-	if (attr->size > MAC_MAX)
-		return;
-	memcpy(ret_mac, attr->data, attr->size);
-	link->nmac = (unsigned)attr->size;
 }
 
 bool
 netlink_parse_link(const void *body, size_t size, struct link *ret_link)
 {
-	struct nlmsg_cursor cursor = { body, size };
 	struct link link = { 0 };
-	struct nlmsg_attr attr;
+	struct attributes found;
 	struct ifinfomsg head;
 
-	if (!nlmsg_head(&cursor, &head, sizeof(head)))
+	if (!split(body, size, &head, sizeof(head), &found))
 		return false;
-	while (nlmsg_next_attr(&cursor, &attr)) {
-		if (attr.type == IFLA_IFNAME)
-			(void)nlmsg_string(&attr, link.name, sizeof(link.name));
-		else if (attr.type == IFLA_ADDRESS)
-			read_mac(&attr, &link, link.mac);
-		else if (attr.type == IFLA_BROADCAST)
-			read_mac(&attr, &link, link.broadcast);
-	}
+	read_bytes(found.of[IFLA_IFNAME], link.name, sizeof(link.name));
+	link.nmac = read_bytes(found.of[IFLA_ADDRESS], link.mac, MAC_MAX);
+	read_bytes(found.of[IFLA_BROADCAST], link.broadcast, MAC_MAX);
 	link.index = head.ifi_index;
 	link.up = head.ifi_flags & IFF_UP;
 	link.running = head.ifi_flags & IFF_RUNNING;
 	link.hardware = head.ifi_type;
 	link.resolves = link.nmac > 0 && head.ifi_type != ARPHRD_LOOPBACK &&
 			!(head.ifi_flags & (IFF_NOARP | IFF_LOOPBACK));
-	if (link.index <= 0 || link.name[0] == '\0')
+	if (link.index <= 0 || link.name[0] == '\0' ||
+	    link.name[sizeof(link.name) - 1] != '\0')
 		return false;
 	*ret_link = link;
 	return true;
@@ -114,29 +137,16 @@ bool
 netlink_parse_route(
     const void *body, size_t size, struct netlink_route *ret_route)
 {
-	struct nlmsg_cursor cursor = { body, size };
 	struct netlink_route route = { 0 };
-	struct nlmsg_attr attr;
+	struct attributes found;
 	struct rtmsg head;
-	uint32_t table, index = 0;
-	bool has_gateway = false;
+	uint32_t index;
 
-	if (!nlmsg_head(&cursor, &head, sizeof(head)))
+	if (!split(body, size, &head, sizeof(head), &found))
 		return false;
-	table = head.rtm_table;
-	while (nlmsg_next_attr(&cursor, &attr)) {
-		if (attr.type == RTA_DST)
-			ip_from_bytes(head.rtm_family, attr.data, attr.size,
-			    &route.network);
-		else if (attr.type == RTA_OIF)
-			(void)nlmsg_u32(&attr, &index);
-		else if (attr.type == RTA_PRIORITY)
-			(void)nlmsg_u32(&attr, &route.metric);
-		else if (attr.type == RTA_TABLE)
-			(void)nlmsg_u32(&attr, &table);
-		else if (attr.type == RTA_GATEWAY || attr.type == RTA_VIA)
-			has_gateway = true;
-	}
+	route.network = read_ip(found.of[RTA_DST], head.rtm_family);
+	route.metric = read_u32(found.of[RTA_PRIORITY], 0);
+	index = read_u32(found.of[RTA_OIF], 0);
 	/*
 	 * Skip a default route, which has no destination, and invalid values.
 	 */
@@ -146,10 +156,11 @@ netlink_parse_route(
 	route.index = (int)index;
 	route.prefix = head.rtm_dst_len;
 	route.by_kernel = head.rtm_protocol == RTPROT_KERNEL;
-	route.on_link = table == RT_TABLE_MAIN &&
-			head.rtm_type == RTN_UNICAST && index != 0 &&
-			!has_gateway &&
-			!(head.rtm_flags & (RTM_F_CLONED | RTNH_F_DEAD));
+	route.on_link =
+	    read_u32(found.of[RTA_TABLE], head.rtm_table) == RT_TABLE_MAIN &&
+	    head.rtm_type == RTN_UNICAST && index != 0 &&
+	    found.of[RTA_GATEWAY] == NULL && found.of[RTA_VIA] == NULL &&
+	    !(head.rtm_flags & (RTM_F_CLONED | RTNH_F_DEAD));
 	*ret_route = route;
 	return true;
 }
@@ -161,22 +172,15 @@ bool
 netlink_parse_neighbour(
     const void *body, size_t size, struct netlink_neighbour *ret_neighbour)
 {
-	struct nlmsg_cursor cursor = { body, size };
 	struct netlink_neighbour neighbour = { 0 };
-	struct nlmsg_attr attr;
+	struct attributes found;
 	struct ndmsg head;
 
-	if (!nlmsg_head(&cursor, &head, sizeof(head)))
+	if (!split(body, size, &head, sizeof(head), &found))
 		return false;
-	while (nlmsg_next_attr(&cursor, &attr)) {
-		if (attr.type == NDA_DST)
-			ip_from_bytes(head.ndm_family, attr.data, attr.size,
-			    &neighbour.ip);
-		else if (attr.type == NDA_LLADDR && attr.size <= MAC_MAX) {
-			memcpy(neighbour.mac, attr.data, attr.size);
-			neighbour.nmac = (unsigned)attr.size;
-		}
-	}
+	neighbour.ip = read_ip(found.of[NDA_DST], head.ndm_family);
+	neighbour.nmac =
+	    read_bytes(found.of[NDA_LLADDR], neighbour.mac, MAC_MAX);
 	if (neighbour.ip.family == 0 || head.ndm_ifindex <= 0)
 		return false;
 	if (head.ndm_state & NOWHERE)
@@ -186,23 +190,15 @@ netlink_parse_neighbour(
 	return true;
 }
 
-bool
-netlink_open(
-    struct nlmsg_socket *netlink, struct moment deadline, struct why *why)
+int
+netlink_open_events(void)
 {
-	return nlmsg_open(netlink, NETLINK_ROUTE, 0, deadline, why);
-}
-
-bool
-netlink_open_events(
-    struct nlmsg_socket *netlink, struct moment deadline, struct why *why)
-{
-	return nlmsg_open(netlink, NETLINK_ROUTE,
-	    RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR, deadline, why);
+	return nlmsg_open(
+	    NETLINK_ROUTE, RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR);
 }
 
 static void
-visit_message(const struct nlmsg *msg, void *context)
+visit_message(const void *body, size_t size, void *context)
 {
 	const struct netlink_visitor *visitor = context;
 	struct netlink_address address;
@@ -210,69 +206,17 @@ visit_message(const struct nlmsg *msg, void *context)
 	struct netlink_route route;
 	struct link link;
 
-	if (msg->type == RTM_NEWADDR && visitor->address != NULL &&
-	    netlink_parse_address(msg->body, msg->size, &address))
+	if (visitor->address != NULL &&
+	    netlink_parse_address(body, size, &address))
 		visitor->address(&address, visitor->context);
-	else if (msg->type == RTM_NEWROUTE && visitor->route != NULL &&
-		 netlink_parse_route(msg->body, msg->size, &route))
+	else if (visitor->route != NULL &&
+		 netlink_parse_route(body, size, &route))
 		visitor->route(&route, visitor->context);
-	else if (msg->type == RTM_NEWLINK && visitor->link != NULL &&
-		 netlink_parse_link(msg->body, msg->size, &link))
+	else if (visitor->link != NULL && netlink_parse_link(body, size, &link))
 		visitor->link(&link, visitor->context);
-	else if (msg->type == RTM_NEWNEIGH && visitor->neighbour != NULL &&
-		 netlink_parse_neighbour(msg->body, msg->size, &neighbour))
+	else if (visitor->neighbour != NULL &&
+		 netlink_parse_neighbour(body, size, &neighbour))
 		visitor->neighbour(&neighbour, visitor->context);
-}
-
-static int
-dump_list(struct nlmsg_socket *netlink, struct nlmsg_request *request,
-    const struct netlink_visitor *visitor)
-{
-	int result = -EAGAIN;
-
-	for (int i = 0; i < LIST_TRIES && result == -EAGAIN; i++) {
-		if (i > 0 && visitor->restart != NULL)
-			visitor->restart(visitor->context);
-		result = nlmsg_exchange(netlink, request, visit_message,
-		    (void *)(uintptr_t)visitor);
-	}
-	return result;
-}
-
-int
-netlink_list_addresses(struct nlmsg_socket *netlink, int family,
-    const struct netlink_visitor *visitor)
-{
-	struct ifaddrmsg head = { .ifa_family = (unsigned char)family };
-	struct nlmsg_request request;
-
-	nlmsg_begin(&request, RTM_GETADDR, NLM_F_DUMP, &head, sizeof(head));
-	return dump_list(netlink, &request, visitor);
-}
-
-int
-netlink_list_routes(struct nlmsg_socket *netlink, int family,
-    const struct netlink_visitor *visitor)
-{
-	struct rtmsg head = {
-		.rtm_family = (unsigned char)family,
-		.rtm_table = RT_TABLE_MAIN,
-	};
-	struct nlmsg_request request;
-
-	nlmsg_begin(&request, RTM_GETROUTE, NLM_F_DUMP, &head, sizeof(head));
-	return dump_list(netlink, &request, visitor);
-}
-
-int
-netlink_list_neighbours(struct nlmsg_socket *netlink, int family,
-    const struct netlink_visitor *visitor)
-{
-	struct ndmsg head = { .ndm_family = (unsigned char)family };
-	struct nlmsg_request request;
-
-	nlmsg_begin(&request, RTM_GETNEIGH, NLM_F_DUMP, &head, sizeof(head));
-	return dump_list(netlink, &request, visitor);
 }
 
 static void
@@ -284,15 +228,38 @@ leave_out_statistics(struct nlmsg_request *request)
 }
 
 int
-netlink_list_links(
-    struct nlmsg_socket *netlink, const struct netlink_visitor *visitor)
+netlink_list(
+    struct moment deadline, int family, struct netlink_visitor *visitor)
 {
-	struct ifinfomsg head = { .ifi_family = AF_UNSPEC };
+	struct ifaddrmsg address = { .ifa_family = (unsigned char)family };
+	struct rtmsg route = { .rtm_family = (unsigned char)family,
+		.rtm_table = RT_TABLE_MAIN };
+	struct ndmsg neighbour = { .ndm_family = (unsigned char)family };
+	struct ifinfomsg link = { .ifi_family = AF_UNSPEC };
 	struct nlmsg_request request;
+	int result = -EAGAIN;
 
-	nlmsg_begin(&request, RTM_GETLINK, NLM_F_DUMP, &head, sizeof(head));
-	leave_out_statistics(&request);
-	return dump_list(netlink, &request, visitor);
+	if (visitor->address != NULL) {
+		nlmsg_begin(&request, RTM_GETADDR, NLM_F_DUMP, &address,
+		    sizeof(address));
+	} else if (visitor->route != NULL) {
+		nlmsg_begin(
+		    &request, RTM_GETROUTE, NLM_F_DUMP, &route, sizeof(route));
+	} else if (visitor->neighbour != NULL) {
+		nlmsg_begin(&request, RTM_GETNEIGH, NLM_F_DUMP, &neighbour,
+		    sizeof(neighbour));
+	} else {
+		nlmsg_begin(
+		    &request, RTM_GETLINK, NLM_F_DUMP, &link, sizeof(link));
+		leave_out_statistics(&request);
+	}
+	for (int i = 0; i < LIST_TRIES && result == -EAGAIN; i++) {
+		if (i > 0 && visitor->restart != NULL)
+			visitor->restart(visitor->context);
+		result = nlmsg_exchange(
+		    NETLINK_ROUTE, &request, deadline, visit_message, visitor);
+	}
+	return result;
 }
 
 static void
@@ -302,7 +269,7 @@ copy_link(const struct link *link, void *context)
 }
 
 static int
-ask_link(struct nlmsg_socket *netlink, struct nlmsg_request *request,
+ask_link(struct moment deadline, struct nlmsg_request *request,
     struct link *ret_link)
 {
 	struct link link = { 0 };
@@ -311,7 +278,8 @@ ask_link(struct nlmsg_socket *netlink, struct nlmsg_request *request,
 	int result;
 
 	leave_out_statistics(request);
-	result = nlmsg_exchange(netlink, request, visit_message, &visitor);
+	result = nlmsg_exchange(
+	    NETLINK_ROUTE, request, deadline, visit_message, &visitor);
 	if (result != 0)
 		return result;
 	if (link.index == 0)
@@ -322,7 +290,7 @@ ask_link(struct nlmsg_socket *netlink, struct nlmsg_request *request,
 
 int
 netlink_link_by_name(
-    struct nlmsg_socket *netlink, const char *name, struct link *ret_link)
+    struct moment deadline, const char *name, struct link *ret_link)
 {
 	struct ifinfomsg head = { .ifi_family = AF_UNSPEC };
 	struct nlmsg_request request;
@@ -336,7 +304,7 @@ netlink_link_by_name(
 
 	nlmsg_begin(&request, RTM_GETLINK, NLM_F_ACK, &head, sizeof(head));
 	nlmsg_add(&request, type, name, size);
-	result = ask_link(netlink, &request, ret_link);
+	result = ask_link(deadline, &request, ret_link);
 	/* Older kernels do not support alternative names and return EINVAL. */
 	if (type == IFLA_ALT_IFNAME && result == -EINVAL)
 		return -ENODEV;
@@ -344,14 +312,13 @@ netlink_link_by_name(
 }
 
 int
-netlink_link_by_index(
-    struct nlmsg_socket *netlink, int index, struct link *ret_link)
+netlink_link_by_index(struct moment deadline, int index, struct link *ret_link)
 {
 	struct ifinfomsg head = { .ifi_family = AF_UNSPEC, .ifi_index = index };
 	struct nlmsg_request request;
 
 	nlmsg_begin(&request, RTM_GETLINK, NLM_F_ACK, &head, sizeof(head));
-	return ask_link(netlink, &request, ret_link);
+	return ask_link(deadline, &request, ret_link);
 }
 
 static void
@@ -401,8 +368,8 @@ add_details6(struct nlmsg_request *request)
 }
 
 int
-netlink_add_address(struct nlmsg_socket *netlink, int index,
-    const struct ip *ip, unsigned prefix, const char *label)
+netlink_add_address(struct moment deadline, int index, const struct ip *ip,
+    unsigned prefix, const char *label)
 {
 	struct nlmsg_request request;
 
@@ -412,17 +379,17 @@ netlink_add_address(struct nlmsg_socket *netlink, int index,
 		add_details4(&request, ip, prefix, label);
 	else
 		add_details6(&request);
-	return nlmsg_exchange(netlink, &request, NULL, NULL);
+	return nlmsg_exchange(NETLINK_ROUTE, &request, deadline, NULL, NULL);
 }
 
 int
-netlink_delete_address(struct nlmsg_socket *netlink, int index,
-    const struct ip *ip, unsigned prefix)
+netlink_delete_address(
+    struct moment deadline, int index, const struct ip *ip, unsigned prefix)
 {
 	struct nlmsg_request request;
 
 	begin_address(&request, RTM_DELADDR, 0, index, ip, prefix);
-	return nlmsg_exchange(netlink, &request, NULL, NULL);
+	return nlmsg_exchange(NETLINK_ROUTE, &request, deadline, NULL, NULL);
 }
 
 /*
@@ -430,8 +397,7 @@ netlink_delete_address(struct nlmsg_socket *netlink, int index,
  * accepts no packets for the address.
  */
 int
-netlink_silence_address(
-    struct nlmsg_socket *netlink, int index, const struct ip *ip)
+netlink_silence_address(struct moment deadline, int index, const struct ip *ip)
 {
 	struct rtmsg head = {
 		.rtm_family = (unsigned char)ip->family,
@@ -446,5 +412,5 @@ netlink_silence_address(
 	nlmsg_begin(&request, RTM_DELROUTE, NLM_F_ACK, &head, sizeof(head));
 	nlmsg_add(&request, RTA_DST, ip->bytes, ip_size(ip));
 	nlmsg_add(&request, RTA_OIF, &oif, sizeof(oif));
-	return nlmsg_exchange(netlink, &request, NULL, NULL);
+	return nlmsg_exchange(NETLINK_ROUTE, &request, deadline, NULL, NULL);
 }

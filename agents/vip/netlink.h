@@ -16,9 +16,6 @@
 #include "lib/ip.h"
 #include "lib/moment.h"
 
-struct nlmsg_socket;
-struct why;
-
 struct netlink_address {
 	int index; /* of the interface */
 	struct ip ip;
@@ -64,19 +61,11 @@ bool netlink_parse_route(
 bool netlink_parse_neighbour(
     const void *body, size_t size, struct netlink_neighbour *ret_neighbour);
 
-/*
- * Opens an rtnetlink socket. deadline applies to all following calls that use
- * it.
- */
-bool netlink_open(
-    struct nlmsg_socket *socket, struct moment deadline, struct why *why);
+/* Opens a socket that becomes readable when an address is added or removed.
+ * Returns it, or -errno. */
+int netlink_open_events(void);
 
-/* Opens a socket that becomes readable when an address is added or removed. */
-bool netlink_open_events(
-    struct nlmsg_socket *socket, struct moment deadline, struct why *why);
-
-/* The functions below call the visitor for each entry. If the list changes
- * meanwhile, they call restart() and start again. They return 0 or -errno. */
+/* Has a function for one kind of entry, which selects the list. */
 struct netlink_visitor {
 	void (*address)(const struct netlink_address *address, void *context);
 	void (*route)(const struct netlink_route *route, void *context);
@@ -86,31 +75,28 @@ struct netlink_visitor {
 	void (*restart)(void *context);
 	void *context;
 };
-int netlink_list_addresses(struct nlmsg_socket *socket, int family,
-    const struct netlink_visitor *visitor);
-int netlink_list_routes(struct nlmsg_socket *socket, int family,
-    const struct netlink_visitor *visitor);
-int netlink_list_neighbours(struct nlmsg_socket *socket, int family,
-    const struct netlink_visitor *visitor);
-int netlink_list_links(
-    struct nlmsg_socket *socket, const struct netlink_visitor *visitor);
+
+/* Calls the visitor for each entry. If the list changes meanwhile, calls
+ * restart() and starts again. Returns 0 or -errno. */
+int netlink_list(
+    struct moment deadline, int family, struct netlink_visitor *visitor);
 
 /*
  * The next two functions look up an interface. They return 0, -ENODEV if it
  * does not exist, or another -errno.
  */
 int netlink_link_by_name(
-    struct nlmsg_socket *socket, const char *name, struct link *ret_link);
+    struct moment deadline, const char *name, struct link *ret_link);
 int netlink_link_by_index(
-    struct nlmsg_socket *socket, int index, struct link *ret_link);
+    struct moment deadline, int index, struct link *ret_link);
 
 /*
  * Returns 0, -EEXIST if the address exists, or another -errno. label is the
  * complete label or NULL. IPv6 addresses are usable at once, because the caller
  * has probed the network. They are never used as the source of new connections.
  */
-int netlink_add_address(struct nlmsg_socket *socket, int index,
-    const struct ip *ip, unsigned prefix, const char *label);
+int netlink_add_address(struct moment deadline, int index, const struct ip *ip,
+    unsigned prefix, const char *label);
 
 /*
  * Stops the host from accepting packets for the address and from answering
@@ -118,12 +104,12 @@ int netlink_add_address(struct nlmsg_socket *socket, int index,
  * so the address must be deleted next. Returns 0 or -errno.
  */
 int netlink_silence_address(
-    struct nlmsg_socket *socket, int index, const struct ip *ip);
+    struct moment deadline, int index, const struct ip *ip);
 
 /*
  * Returns 0, -EADDRNOTAVAIL if the address does not exist, or another -errno.
  */
-int netlink_delete_address(struct nlmsg_socket *socket, int index,
-    const struct ip *ip, unsigned prefix);
+int netlink_delete_address(
+    struct moment deadline, int index, const struct ip *ip, unsigned prefix);
 
 #endif

@@ -8,12 +8,12 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "agents/vip/arp_ndisc.h"
 #include "agents/vip/facts.h"
 #include "agents/vip/netlink.h"
-#include "agents/vip/packet.h"
 #include "agents/vip/params.h"
+#include "lib/arp_ndisc.h"
 #include "lib/nlmsg.h"
+#include "lib/packet.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -146,46 +146,46 @@ restrict_ndisc(struct link *link, int family)
 
 /* Returns -ENODEV if an interface was removed meanwhile. */
 static int
-look_up_links(struct nlmsg_socket *netlink, struct vip_facts *facts)
+look_up_links(struct moment deadline, struct vip_facts *facts)
 {
 	int family = facts->target.ip.family, result = 0;
 
 	for (unsigned i = 0; i < facts->nholders && result == 0; i++) {
 		struct link *link = &facts->holders[i].link;
 
-		result = netlink_link_by_index(netlink, link->index, link);
+		result = netlink_link_by_index(deadline, link->index, link);
 		restrict_ndisc(link, family);
 	}
 	for (unsigned i = 0; i < facts->nnetworks && result == 0; i++) {
 		struct link *link = &facts->networks[i].link;
 
-		result = netlink_link_by_index(netlink, link->index, link);
+		result = netlink_link_by_index(deadline, link->index, link);
 		restrict_ndisc(link, family);
 	}
 	return result;
 }
 
 static int
-look_up_nic(struct nlmsg_socket *netlink, struct vip_facts *facts)
+look_up_nic(struct moment deadline, struct vip_facts *facts)
 {
 	int result;
 
 	if (facts->target.nic[0] == '\0')
 		return 0;
-	result = netlink_link_by_name(netlink, facts->target.nic, &facts->nic);
+	result = netlink_link_by_name(deadline, facts->target.nic, &facts->nic);
 	facts->nic_found = result == 0;
 	restrict_ndisc(&facts->nic, facts->target.ip.family);
 	return result == -ENODEV ? 0 : result;
 }
 
 static int
-read_host(struct nlmsg_socket *netlink, struct vip_facts *facts)
+read_host(struct moment deadline, struct vip_facts *facts)
 {
 	struct netlink_visitor visitor = { .address = visit_address,
 		.restart = forget_addresses,
 		.context = facts };
 	int family = facts->target.ip.family;
-	int result = netlink_list_addresses(netlink, family, &visitor);
+	int result = netlink_list(deadline, family, &visitor);
 
 	if (result != 0)
 		return result;
@@ -197,30 +197,26 @@ read_host(struct nlmsg_socket *netlink, struct vip_facts *facts)
 		visitor = (struct netlink_visitor){ .route = visit_route,
 			.restart = forget_routes,
 			.context = facts };
-		result = netlink_list_routes(netlink, family, &visitor);
+		result = netlink_list(deadline, family, &visitor);
 	}
 	if (result == 0)
-		result = look_up_nic(netlink, facts);
-	return result == 0 ? look_up_links(netlink, facts) : result;
+		result = look_up_nic(deadline, facts);
+	return result == 0 ? look_up_links(deadline, facts) : result;
 }
 
 bool
 observe_host(const struct target *target, struct moment deadline,
     struct vip_facts *ret_facts, struct why *why)
 {
-	struct nlmsg_socket netlink;
 	struct vip_facts facts;
 	int result;
 
-	if (!netlink_open(&netlink, deadline, why))
-		return false;
 	/* If an interface is removed meanwhile, read everything again. */
 	do {
 		facts = (struct vip_facts){ .target = *target };
-		result = read_host(&netlink, &facts);
+		result = read_host(deadline, &facts);
 	} while (
 	    result == -ENODEV && moment_left_ms(deadline, moment_now()) > 0);
-	nlmsg_close(&netlink);
 	if (result != 0)
 		return why_fail(why,
 		    "cannot read the addresses of this host: %s",
@@ -229,100 +225,25 @@ observe_host(const struct target *target, struct moment deadline,
 	return true;
 }
 
-/*
- * The hardware address of the machine that answered a probe for the virtual IP.
- */
-struct neighbour_answer {
-	unsigned nmac; /* 0: no answer */
-	uint8_t mac[MAC_MAX];
-};
-
-/*
- * An ARP or neighbour probe for the virtual IP, which can be sent repeatedly.
- */
-struct neighbour_question {
-	const struct link *link;
-	const struct ip *ip;
-	struct packet packet;
-	uint8_t bytes[NDISC_BYTES_MAX];
-	size_t size;
-	uint8_t to[MAC_MAX];
-	unsigned nto;
-};
-
-_Static_assert(ARP_BYTES_MAX <= NDISC_BYTES_MAX, "either kind must fit");
-
-static bool
-prepare_probe(struct neighbour_question *question, struct why *why)
-{
-	const struct link *link = question->link;
-
-	if (!packet_open(&question->packet, link, question->ip->family, why))
-		return false;
-	if (question->ip->family == AF_INET) {
-		question->size =
-		    arp_build_probe(link, question->ip, question->bytes);
-		memcpy(question->to, link->broadcast, link->nmac);
-		question->nto = link->nmac;
-		return true;
-	}
-	question->size =
-	    ndisc_build_probe(question->ip, question->bytes, question->to);
-	question->nto = NDISC_MAC;
-	return packet_join(&question->packet, question->to, why);
-}
-
-static bool
-is_answer4(const struct neighbour_question *question,
-    const struct packet_frame *frame, struct neighbour_answer *answer)
-{
-	struct arp arp;
-
-	if (!arp_parse(frame->bytes, frame->size, &arp) ||
-	    !arp_contests(&arp, question->link, question->ip))
-		return false;
-	answer->nmac = arp.nmac;
-	memcpy(answer->mac, arp.sender_mac, arp.nmac);
-	return true;
-}
-
-static bool
-is_answer6(const struct neighbour_question *question,
-    const struct packet_frame *frame, struct neighbour_answer *answer)
-{
-	struct ndisc ndisc;
-
-	if (frame->nmac != NDISC_MAC ||
-	    !ndisc_parse(frame->bytes, frame->size, &ndisc) ||
-	    !ndisc_contests(&ndisc, question->link, frame->from, question->ip))
-		return false;
-	answer->nmac = NDISC_MAC;
-	memcpy(answer->mac, ndisc.has_mac ? ndisc.mac : frame->from, NDISC_MAC);
-	return true;
-}
-
-/* Waits until a machine answers the probe, at most until the time `until`. */
-static void
-listen_for_answer(struct neighbour_question *question, struct moment until,
-    struct neighbour_answer *answer)
-{
-	struct packet_frame frame;
-
-	while (packet_receive(&question->packet, until, &frame))
-		if (question->ip->family == AF_INET
-			? is_answer4(question, &frame, answer)
-			: is_answer6(question, &frame, answer))
-			return;
-}
-
 /* Sends the probes one after the other until a machine answers. Returns false
  * if a probe cannot be sent, or if no time is left to wait for its answer. */
 static bool
-send_probes(struct neighbour_question *question,
+send_probes(struct packet *packet, const struct link *link, const struct ip *ip,
     const struct vip_params *params, struct moment deadline,
-    struct neighbour_answer *answer, struct why *why)
+    struct arp_ndisc_claim *answer, struct why *why)
 {
-	for (unsigned i = 0; i < params->probe_tries && answer->nmac == 0;
+	uint8_t bytes[NDISC_BYTES_MAX], to[MAC_MAX];
+	struct packet_frame frame;
+	size_t size;
+
+	_Static_assert(
+	    ARP_BYTES_MAX <= NDISC_BYTES_MAX, "either kind must fit");
+	memcpy(to, link->broadcast, sizeof(to));
+	size = ip->family == AF_INET ? arp_build(link, NULL, NULL, ip, bytes)
+				     : ndisc_build_probe(ip, bytes, to);
+	if (ip->family == AF_INET6 && !packet_join(packet, to, why))
+		return false;
+	for (unsigned i = 0; i < params->probe_tries && !answer->is_contested;
 	     i++) {
 		struct moment until =
 		    moment_after(moment_now(), params->probe_wait_ms);
@@ -330,77 +251,60 @@ send_probes(struct neighbour_question *question,
 		if (moment_between_ms(until, deadline) < 0)
 			return why_fail(why,
 			    "no time left to check whether another machine has the address");
-		if (!packet_send(&question->packet, question->to, question->nto,
-			question->bytes, question->size, why))
+		if (!packet_send(packet, to, link->nmac, bytes, size, why))
 			return false;
-		listen_for_answer(question, until, answer);
+		while (!answer->is_contested &&
+		       packet_receive(packet, until, &frame))
+			*answer = arp_ndisc_read_claim(&frame, link, ip);
 	}
 	return true;
 }
 
 struct address_search {
-	const struct neighbour_answer *answer;
+	struct arp_ndisc_claim answer;
 	const struct link *asked;
 	char *ret_name;
 };
 
+/* Copies the interface's name if the answer came from it. */
 static void
 compare_link(const struct link *link, void *context)
 {
 	struct address_search *search = context;
 
 	if (link->index != search->asked->index &&
-	    link->nmac == search->answer->nmac &&
-	    memcmp(link->mac, search->answer->mac, link->nmac) == 0)
+	    link->nmac == search->answer.nmac &&
+	    memcmp(link->mac, search->answer.mac, link->nmac) == 0)
 		memcpy(search->ret_name, link->name, sizeof(link->name));
-}
-
-/* Checks whether the answer came from another interface of this host, and
- * copies its name. The name only helps the administrator, so errors are
- * ignored. */
-static void
-find_own_nic(struct vip_facts *facts, const struct link *asked,
-    const struct neighbour_answer *answer, struct moment deadline)
-{
-	struct address_search search = { answer, asked, facts->prober_nic };
-	struct netlink_visitor visitor = { .link = compare_link,
-		.context = &search };
-	struct nlmsg_socket netlink;
-
-	if (!netlink_open(&netlink, deadline, NULL))
-		return;
-	(void)netlink_list_links(&netlink, &visitor);
-	nlmsg_close(&netlink);
-}
-
-static void
-write_mac(const struct neighbour_answer *answer, char *text, size_t size)
-{
-	text[0] = '\0';
-	for (unsigned i = 0; i < answer->nmac; i++)
-		text_append(
-		    text, size, "%s%02x", i == 0 ? "" : ":", answer->mac[i]);
 }
 
 bool
 observe_conflict(struct vip_facts *facts, const struct link *link,
     const struct vip_params *params, struct moment deadline, struct why *why)
 {
-	struct neighbour_question question = { .link = link,
-		.ip = &facts->target.ip };
-	struct neighbour_answer answer = { 0 };
-	bool asked = prepare_probe(&question, why) &&
-		     send_probes(&question, params, deadline, &answer, why);
+	struct address_search search = { .asked = link,
+		.ret_name = facts->prober_nic };
+	struct netlink_visitor visitor = { .link = compare_link,
+		.context = &search };
+	const struct ip *ip = &facts->target.ip;
+	struct packet packet;
+	bool asked = packet_open(&packet, link, ip->family, why) &&
+		     send_probes(&packet, link, ip, params, deadline,
+			 &search.answer, why);
 
-	packet_close(&question.packet);
+	packet_close(&packet);
 	if (!asked)
 		return false;
 	facts->prober_mac[0] = facts->prober_nic[0] = '\0';
-	facts->probe = answer.nmac == 0 ? PROBE_SILENT : PROBE_ANSWERED;
+	facts->probe =
+	    search.answer.is_contested ? PROBE_ANSWERED : PROBE_SILENT;
 	if (facts->probe == PROBE_SILENT)
 		return true;
-	write_mac(&answer, facts->prober_mac, sizeof(facts->prober_mac));
-	find_own_nic(facts, link, &answer, deadline);
+	for (unsigned i = 0; i < search.answer.nmac; i++)
+		text_append(facts->prober_mac, sizeof(facts->prober_mac),
+		    "%s%02x", i == 0 ? "" : ":", search.answer.mac[i]);
+	/* The name only helps the administrator, so errors are ignored. */
+	(void)netlink_list(deadline, AF_UNSPEC, &visitor);
 	return true;
 }
 
@@ -426,22 +330,16 @@ observe_is_here(const struct link *link, const struct ip *ip, struct moment end)
 	struct address_watch watch = { .link = link, .ip = ip };
 	struct netlink_visitor visitor = { .address = watch_address,
 		.context = &watch };
-	struct nlmsg_socket netlink;
 
-	if (!netlink_open(&netlink, end, NULL))
-		return false;
-	if (netlink_list_addresses(&netlink, ip->family, &visitor) != 0)
-		watch.is_here = false;
-	nlmsg_close(&netlink);
-	return watch.is_here;
+	return netlink_list(end, ip->family, &visitor) == 0 && watch.is_here;
 }
 
 bool
-observe_stays_until(struct nlmsg_socket *events, const struct link *link,
-    const struct ip *ip, struct moment due)
+observe_stays_until(
+    int events, const struct link *link, const struct ip *ip, struct moment due)
 {
 	for (;;) {
-		struct pollfd pollfd = { .fd = events->fd, .events = POLLIN };
+		struct pollfd pollfd = { .fd = events, .events = POLLIN };
 		int64_t left = moment_left_ms(due, moment_now());
 
 		if (left == 0)

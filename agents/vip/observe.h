@@ -13,7 +13,6 @@
 struct vip_facts;
 struct ip;
 struct link;
-struct nlmsg_socket;
 struct target;
 struct vip_params;
 struct why;
@@ -45,7 +44,7 @@ bool observe_is_here(
 
 /* Waits until `due`. Returns false as soon as the address was removed. events
  * is from netlink_open_events(). */
-bool observe_stays_until(struct nlmsg_socket *events, const struct link *link,
+bool observe_stays_until(int events, const struct link *link,
     const struct ip *ip, struct moment due);
 
 #endif

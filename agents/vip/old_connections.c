@@ -9,7 +9,6 @@
 #include "agents/vip/client_reset.h"
 #include "agents/vip/netlink.h"
 #include "agents/vip/observe.h"
-#include "lib/nlmsg.h"
 #include "lib/sock_diag.h"
 #include "protocol/tcp_list.h"
 
@@ -68,21 +67,21 @@ run_rounds(
 	static struct old_connections old;
 	struct moment begun = moment_now();
 	struct moment end = moment_after(begun, last_ms + SPARE_MS);
-	struct nlmsg_socket events;
+	int events;
 
 	tcp_list_load(ip, &old.list);
-	if (old.list.n == 0 || !netlink_open_events(&events, end, NULL))
+	if (old.list.n == 0 || (events = netlink_open_events()) < 0)
 		return;
 	for (unsigned ms = 0; ms <= last_ms;
 	     ms = ms == 0 ? SECOND_ROUND_MS : 2 * ms) {
 		if (!observe_stays_until(
-			&events, link, ip, moment_after(begun, ms)) ||
+			events, link, ip, moment_after(begun, ms)) ||
 		    !observe_is_here(link, ip, end))
 			break;
 		nudge_all(&old, fd, link, PROVOKE_BY_SYN, end);
 		nudge_all(&old, fd, link, PROVOKE_BY_FIN, end);
 	}
-	nlmsg_close(&events);
+	close(events);
 }
 
 bool

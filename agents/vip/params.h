@@ -8,6 +8,7 @@
 #include <stdbool.h>
 
 #include "lib/ip.h"
+#include "lib/packet.h"
 #include "ocf/param.h"
 
 struct vip_params;
@@ -18,7 +19,6 @@ struct why;
  * resource's parameters request.
  */
 
-#define NIC_NAME_MAX 16 /* IFNAMSIZ */
 /* ALTIFNAMSIZ: alternative names can be longer, such as enp0s31f6... */
 #define NIC_ALT_MAX 128
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/arp_ndisc.h"
+#include "lib/arp_ndisc.h"
 
 #include <stdint.h>
 #include <stdlib.h>
@@ -12,13 +12,15 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const struct link own = { .nmac = 6,
 		.mac = { 2, 0, 0, 0, 0, 1 } };
-	static const uint8_t from[NDISC_MAC] = { 2, 0, 0, 0, 0, 2 };
+	struct packet_frame frame = { .nmac = 6, .from = { 2, 0, 0, 0, 0, 2 } };
 	struct ndisc ndisc;
 
 	if (!ndisc_parse(data, size, &ndisc))
 		return 0;
 	if (size < 64)
 		abort(); /* shorter than a message can be */
-	(void)ndisc_contests(&ndisc, &own, from, &ndisc.target);
+	frame.size = size < sizeof(frame.bytes) ? size : sizeof(frame.bytes);
+	memcpy(frame.bytes, data, frame.size);
+	(void)arp_ndisc_read_claim(&frame, &own, &ndisc.target);
 	return 0;
 }

@@ -27,14 +27,11 @@ healthy(void)
 }
 
 static bool
-is(const struct vip_facts *facts, enum health_verdict verdict,
-    enum ocf_status status, const char *word)
+is(const struct vip_facts *facts, enum ocf_status status, const char *word)
 {
 	struct why why = { "" };
 
-	decide_health_explain(verdict, facts, &why);
-	return IS_EQ(decide_health(facts), verdict) &&
-	       IS_EQ(decide_health_status(verdict), status) &&
+	return IS_EQ(decide_health(facts, &why), status) &&
 	       HAS_STR(why.text, word);
 }
 
@@ -43,7 +40,7 @@ an_address_in_its_place_is_good(void)
 {
 	struct vip_facts facts = healthy();
 
-	CHECK(is(&facts, HEALTH_GOOD, OCF_SUCCESS, "192.0.2.100/24"));
+	CHECK(is(&facts, OCF_SUCCESS, "192.0.2.100/24"));
 }
 
 static void
@@ -52,7 +49,7 @@ an_absent_address_is_not_running(void)
 	struct vip_facts facts = healthy();
 
 	facts.nholders = 0;
-	CHECK(is(&facts, HEALTH_ABSENT, OCF_NOT_RUNNING, "192.0.2.100"));
+	CHECK(is(&facts, OCF_NOT_RUNNING, "192.0.2.100"));
 }
 
 static void
@@ -62,10 +59,10 @@ an_address_on_another_interface_is_named(void)
 
 	facts.holders[0].link.index = 3;
 	memcpy(facts.holders[0].link.name, "eth1", 5);
-	CHECK(is(&facts, HEALTH_ELSEWHERE, OCF_ERR_GENERIC, "on eth1"));
-	CHECK(is(&facts, HEALTH_ELSEWHERE, OCF_ERR_GENERIC, "on eth0"));
+	CHECK(is(&facts, OCF_ERR_GENERIC, "on eth1"));
+	CHECK(is(&facts, OCF_ERR_GENERIC, "on eth0"));
 	memcpy(facts.target.nic, "eth7", 5);
-	CHECK(is(&facts, HEALTH_ELSEWHERE, OCF_ERR_GENERIC, "eth7"));
+	CHECK(is(&facts, OCF_ERR_GENERIC, "eth7"));
 }
 
 static void
@@ -77,10 +74,10 @@ an_address_that_is_here_twice_is_once_too_often(void)
 	facts.holders[1] = facts.holders[0];
 	facts.holders[1].link.index = 3;
 	memcpy(facts.holders[1].link.name, "eth1", 5);
-	CHECK(is(&facts, HEALTH_ELSEWHERE, OCF_ERR_GENERIC, "on eth1"));
+	CHECK(is(&facts, OCF_ERR_GENERIC, "on eth1"));
 	facts.holders[1] = facts.holders[0];
 	facts.holders[1].prefix = 32;
-	CHECK(is(&facts, HEALTH_WRONG_PREFIX, OCF_ERR_GENERIC, "32"));
+	CHECK(is(&facts, OCF_ERR_GENERIC, "32"));
 }
 
 static void
@@ -89,10 +86,10 @@ a_wrong_prefix_is_told_with_both_lengths(void)
 	struct vip_facts facts = healthy();
 
 	facts.holders[0].prefix = 25;
-	CHECK(is(&facts, HEALTH_WRONG_PREFIX, OCF_ERR_GENERIC, "25"));
-	CHECK(is(&facts, HEALTH_WRONG_PREFIX, OCF_ERR_GENERIC, "of 24"));
+	CHECK(is(&facts, OCF_ERR_GENERIC, "25"));
+	CHECK(is(&facts, OCF_ERR_GENERIC, "of 24"));
 	facts.target.prefix = 25;
-	CHECK_EQ(decide_health(&facts), HEALTH_GOOD);
+	CHECK_EQ(decide_health(&facts, NULL), OCF_SUCCESS);
 }
 
 static void
@@ -101,9 +98,9 @@ a_link_that_carries_nothing_is_a_failure(void)
 	struct vip_facts facts = healthy();
 
 	facts.holders[0].link.running = false;
-	CHECK(is(&facts, HEALTH_NO_CARRIER, OCF_ERR_GENERIC, "eth0"));
+	CHECK(is(&facts, OCF_ERR_GENERIC, "eth0"));
 	facts.holders[0].link.up = false;
-	CHECK(is(&facts, HEALTH_LINK_DOWN, OCF_ERR_GENERIC, "eth0"));
+	CHECK(is(&facts, OCF_ERR_GENERIC, "eth0"));
 }
 
 static void
@@ -112,9 +109,9 @@ an_address_that_the_kernel_holds_back_is_a_failure(void)
 	struct vip_facts facts = healthy();
 
 	facts.holders[0].tentative = true;
-	CHECK(is(&facts, HEALTH_TENTATIVE, OCF_ERR_GENERIC, "not usable"));
+	CHECK(is(&facts, OCF_ERR_GENERIC, "not usable"));
 	facts.holders[0].dad_failed = true;
-	CHECK(is(&facts, HEALTH_DAD_FAILED, OCF_ERR_GENERIC, "another"));
+	CHECK(is(&facts, OCF_ERR_GENERIC, "another"));
 }
 
 static void
@@ -123,9 +120,9 @@ without_a_network_the_place_where_it_is_must_do(void)
 	struct vip_facts facts = healthy();
 
 	facts.nnetworks = 0;
-	CHECK_EQ(decide_health(&facts), HEALTH_GOOD);
+	CHECK_EQ(decide_health(&facts, NULL), OCF_SUCCESS);
 	facts.target.prefix = 25;
-	CHECK_EQ(decide_health(&facts), HEALTH_WRONG_PREFIX);
+	CHECK(is(&facts, OCF_ERR_GENERIC, "prefix length"));
 }
 
 CHECK_CASES(an_address_in_its_place_is_good, an_absent_address_is_not_running,

@@ -48,7 +48,7 @@ is_at(const struct vip_facts *facts, const char *nic, unsigned prefix)
 {
 	struct address_location place;
 
-	return IS_EQ(decide_location(facts, &place), LOCATION_FOUND) &&
+	return decide_location(facts, &place, NULL) &&
 	       IS_STR(place.link->name, nic) && IS_EQ(place.prefix, prefix);
 }
 
@@ -114,19 +114,16 @@ what_is_missing_is_told(void)
 	struct why why = { "" };
 
 	facts.nnetworks = 0;
-	CHECK_EQ(decide_location(&facts, &place), LOCATION_NO_NETWORK);
+	CHECK(!decide_location(&facts, &place, &why));
 	CHECK(place.link == NULL);
-	decide_location_explain(LOCATION_NO_NETWORK, &facts, &why);
 	CHECK_HAS(why.text, "192.0.2.100");
 	memcpy(facts.target.nic, "eth1", 5);
-	CHECK_EQ(decide_location(&facts, &place), LOCATION_NO_SUCH_NIC);
-	decide_location_explain(LOCATION_NO_SUCH_NIC, &facts, &why);
+	CHECK(!decide_location(&facts, &place, &why));
 	CHECK_HAS(why.text, "no interface eth1");
 	facts.nic = link_of(3, "eth1");
 	facts.nic_found = true;
-	CHECK_EQ(decide_location(&facts, &place), LOCATION_NO_PREFIX);
+	CHECK(!decide_location(&facts, &place, &why));
 	CHECK(place.link == NULL);
-	decide_location_explain(LOCATION_NO_PREFIX, &facts, &why);
 	CHECK_HAS(why.text, "set cidr_netmask");
 }
 
@@ -149,8 +146,8 @@ the_order_of_the_networks_does_not_matter(void)
 		two.nnetworks = 4;
 		for (int i = 0; i < 4; i++)
 			two.networks[i] = one.networks[3 - i];
-		CHECK_EQ(decide_location(&one, &here), LOCATION_FOUND);
-		CHECK_EQ(decide_location(&two, &there), LOCATION_FOUND);
+		CHECK(decide_location(&one, &here, NULL));
+		CHECK(decide_location(&two, &there, NULL));
 		CHECK_EQ(here.link->index, there.link->index);
 		CHECK_EQ(here.prefix, there.prefix);
 	}

@@ -33,8 +33,7 @@ is(const struct vip_facts *facts, enum acquire_verdict verdict,
 {
 	struct why why = { "" };
 
-	decide_acquire_explain(verdict, facts, &why);
-	return IS_EQ(decide_acquire(facts), verdict) &&
+	return IS_EQ(decide_acquire(facts, &why), verdict) &&
 	       IS_EQ(decide_acquire_status(verdict), status) &&
 	       HAS_STR(why.text, word);
 }
@@ -67,12 +66,12 @@ the_network_is_asked_first(void)
 	struct vip_facts facts = ready();
 
 	facts.probe = PROBE_NOT_ASKED;
-	CHECK_EQ(decide_acquire(&facts), ACQUIRE_PROBE_FIRST);
+	CHECK_EQ(decide_acquire(&facts, NULL), ACQUIRE_PROBE_FIRST);
 	facts.wants_probe = false;
-	CHECK_EQ(decide_acquire(&facts), ACQUIRE_NOW);
+	CHECK_EQ(decide_acquire(&facts, NULL), ACQUIRE_NOW);
 	facts.wants_probe = true;
 	facts.networks[0].link.resolves = false;
-	CHECK_EQ(decide_acquire(&facts), ACQUIRE_NOW);
+	CHECK_EQ(decide_acquire(&facts, NULL), ACQUIRE_NOW);
 }
 
 static void
@@ -101,7 +100,7 @@ what_is_held_well_is_not_asked_about(void)
 	facts.holders[0].prefix = 24;
 	CHECK(is(&facts, ACQUIRE_ALREADY_HELD, OCF_SUCCESS, "eth0"));
 	facts.holders[0].prefix = 25;
-	CHECK(is(&facts, ACQUIRE_HELD_WRONGLY, OCF_ERR_GENERIC, "25"));
+	CHECK(is(&facts, ACQUIRE_NOT_NOW, OCF_ERR_GENERIC, "25"));
 }
 
 static void
@@ -110,9 +109,9 @@ a_dead_link_is_a_soft_error(void)
 	struct vip_facts facts = ready();
 
 	facts.networks[0].link.running = false;
-	CHECK(is(&facts, ACQUIRE_NO_CARRIER, OCF_ERR_GENERIC, "no carrier"));
+	CHECK(is(&facts, ACQUIRE_NOT_NOW, OCF_ERR_GENERIC, "no carrier"));
 	facts.networks[0].link.up = false;
-	CHECK(is(&facts, ACQUIRE_LINK_DOWN, OCF_ERR_GENERIC, "down"));
+	CHECK(is(&facts, ACQUIRE_NOT_NOW, OCF_ERR_GENERIC, "down"));
 }
 
 static void
@@ -121,11 +120,11 @@ a_host_without_a_place_for_it_is_a_hard_error(void)
 	struct vip_facts facts = ready();
 
 	facts.nnetworks = 0;
-	CHECK(is(&facts, ACQUIRE_NO_NETWORK, OCF_ERR_ARGS, "no interface"));
+	CHECK(is(&facts, ACQUIRE_MISFIT, OCF_ERR_ARGS, "no interface"));
 	strcpy(facts.target.nic, "eth7");
-	CHECK(is(&facts, ACQUIRE_NO_SUCH_NIC, OCF_ERR_ARGS, "eth7"));
+	CHECK(is(&facts, ACQUIRE_MISFIT, OCF_ERR_ARGS, "eth7"));
 	facts.nic_found = true;
-	CHECK(is(&facts, ACQUIRE_NO_PREFIX, OCF_ERR_ARGS, "cidr_netmask"));
+	CHECK(is(&facts, ACQUIRE_MISFIT, OCF_ERR_ARGS, "cidr_netmask"));
 }
 
 static void
@@ -134,9 +133,9 @@ a_label_must_fit_the_interface_that_was_found(void)
 	struct vip_facts facts = ready();
 
 	strcpy(facts.target.iflabel, "0123456789");
-	CHECK_EQ(decide_acquire(&facts), ACQUIRE_NOW);
+	CHECK_EQ(decide_acquire(&facts, NULL), ACQUIRE_NOW);
 	strcpy(facts.target.iflabel, "0123456789a");
-	CHECK(is(&facts, ACQUIRE_LABEL_TOO_LONG, OCF_ERR_ARGS, "eth0:0123"));
+	CHECK(is(&facts, ACQUIRE_MISFIT, OCF_ERR_ARGS, "eth0:0123"));
 }
 
 /* The invariant: whatever the facts, an answer is never overridden, and what
@@ -155,7 +154,7 @@ no_other_fact_overrides_the_probe(void)
 		facts.nnetworks = (unsigned)(random() % 4 != 0);
 		facts.probe =
 		    random() % 2 == 0 ? PROBE_NOT_ASKED : PROBE_ANSWERED;
-		CHECK_NE(decide_acquire(&facts), ACQUIRE_NOW);
+		CHECK_NE(decide_acquire(&facts, NULL), ACQUIRE_NOW);
 	}
 }
 

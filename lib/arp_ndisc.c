@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/arp_ndisc.h"
+#include "lib/arp_ndisc.h"
 
 #include <arpa/inet.h>
 #include <linux/if_ether.h>
@@ -18,8 +18,6 @@ struct head {
 	uint16_t operation;
 };
 
-static const struct ip unspecified4 = { .family = AF_INET };
-
 static uint8_t *
 put_bytes(uint8_t *at, const void *bytes, size_t size)
 {
@@ -27,64 +25,26 @@ put_bytes(uint8_t *at, const void *bytes, size_t size)
 	return at + size;
 }
 
-static size_t
-build_arp(const struct link *link, uint16_t operation, const struct ip *sender,
-    const uint8_t *target_mac, const struct ip *target, uint8_t *bytes)
+size_t
+arp_build(const struct link *link, const struct ip *sender,
+    const uint8_t *to_mac, const struct ip *target,
+    uint8_t bytes[ARP_BYTES_MAX])
 {
+	static const uint8_t unknown[MAC_MAX];
 	struct head head = {
 		.hardware = htons((uint16_t)link->hardware),
 		.protocol = htons(ETH_P_IP),
 		.nmac = (uint8_t)link->nmac,
 		.nip = 4,
-		.operation = htons(operation),
+		.operation = htons(to_mac != NULL ? OP_REPLY : OP_REQUEST),
 	};
 	uint8_t *at = put_bytes(bytes, &head, sizeof(head));
 
 	at = put_bytes(at, link->mac, link->nmac);
-	at = put_bytes(at, sender->bytes, 4);
-	at = put_bytes(at, target_mac, link->nmac);
+	at = put_bytes(at, sender != NULL ? sender->bytes : unknown, 4);
+	at = put_bytes(at, to_mac != NULL ? to_mac : unknown, link->nmac);
 	at = put_bytes(at, target->bytes, 4);
 	return (size_t)(at - bytes);
-}
-
-size_t
-arp_build_probe(const struct link *link, const struct ip *ip,
-    uint8_t ret_bytes[ARP_BYTES_MAX])
-{
-	static const uint8_t unknown[MAC_MAX];
-
-	return build_arp(
-	    link, OP_REQUEST, &unspecified4, unknown, ip, ret_bytes);
-}
-
-size_t
-arp_build_announcement(const struct link *link, const struct ip *ip,
-    bool as_reply, uint8_t ret_bytes[ARP_BYTES_MAX])
-{
-	static const uint8_t unknown[MAC_MAX];
-
-	/* Linux recognizes a gratuitous reply only if it is addressed to the
-	 * sender itself. */
-	if (as_reply)
-		return build_arp(link, OP_REPLY, ip, link->mac, ip, ret_bytes);
-	return build_arp(link, OP_REQUEST, ip, unknown, ip, ret_bytes);
-}
-
-size_t
-arp_build_answer(const struct link *link, const struct ip *ip,
-    const uint8_t *to_mac, const struct ip *to,
-    uint8_t ret_bytes[ARP_BYTES_MAX])
-{
-	return build_arp(link, OP_REPLY, ip, to_mac, to, ret_bytes);
-}
-
-size_t
-arp_build_question(const struct link *link, const struct ip *ip,
-    const struct ip *wanted, uint8_t ret_bytes[ARP_BYTES_MAX])
-{
-	static const uint8_t unknown[MAC_MAX];
-
-	return build_arp(link, OP_REQUEST, ip, unknown, wanted, ret_bytes);
 }
 
 bool
@@ -111,29 +71,6 @@ arp_parse(const uint8_t *bytes, size_t size, struct arp *ret_arp)
 	ip_from_bytes(AF_INET, at + head.nmac + 4 + head.nmac, 4, &arp.target);
 	*ret_arp = arp;
 	return true;
-}
-
-static bool
-is_own(const struct arp *arp, const struct link *own)
-{
-	return arp->nmac == own->nmac &&
-	       memcmp(arp->sender_mac, own->mac, own->nmac) == 0;
-}
-
-bool
-arp_claims(const struct arp *arp, const struct link *own, const struct ip *ip)
-{
-	return !is_own(arp, own) && ip_equal(&arp->sender, ip);
-}
-
-bool
-arp_contests(const struct arp *arp, const struct link *own, const struct ip *ip)
-{
-	if (arp_claims(arp, own, ip))
-		return true;
-	return !is_own(arp, own) && arp->is_request &&
-	       ip_equal(&arp->sender, &unspecified4) &&
-	       ip_equal(&arp->target, ip);
 }
 
 #define HOPS 255 /* proves that the packet did not pass a router */
@@ -315,29 +252,43 @@ ndisc_parse(const uint8_t *bytes, size_t size, struct ndisc *ret_ndisc)
 	return true;
 }
 
-bool
-ndisc_contests(const struct ndisc *ndisc, const struct link *own,
-    const uint8_t from[NDISC_MAC], const struct ip *ip)
+struct arp_ndisc_claim
+arp_ndisc_read_claim(const struct packet_frame *frame, const struct link *own,
+    const struct ip *ip)
 {
-	static const struct ip unspecified6 = { .family = AF_INET6 };
+	const struct ip unspecified = { .family = ip->family };
+	struct arp_ndisc_claim claim = { 0 };
+	struct ndisc ndisc;
+	struct arp arp;
 
-	if (!ip_equal(&ndisc->target, ip) ||
-	    memcmp(from, own->mac, NDISC_MAC) == 0)
-		return false;
+	if (ip->family == AF_INET) {
+		if (!arp_parse(frame->bytes, frame->size, &arp) ||
+		    (arp.nmac == own->nmac &&
+			memcmp(arp.sender_mac, own->mac, own->nmac) == 0))
+			return claim;
+		claim.is_used = ip_equal(&arp.sender, ip);
+		claim.is_contested =
+		    claim.is_used ||
+		    (arp.is_request && ip_equal(&arp.sender, &unspecified) &&
+			ip_equal(&arp.target, ip));
+		claim.nmac = arp.nmac;
+		memcpy(claim.mac, arp.sender_mac, arp.nmac);
+		return claim;
+	}
+	if (frame->nmac != NDISC_MAC ||
+	    memcmp(frame->from, own->mac, NDISC_MAC) == 0 ||
+	    !ndisc_parse(frame->bytes, frame->size, &ndisc))
+		return claim;
+	claim.is_used = ip_equal(&ndisc.source, ip) ||
+			(!ndisc.is_solicitation && ip_equal(&ndisc.target, ip));
 	/*
 	 * A solicitation with a source address is not a conflict: its sender
 	 * only looks for the machine that has ip.
 	 */
-	return !ndisc->is_solicitation ||
-	       ip_equal(&ndisc->source, &unspecified6);
-}
-
-bool
-ndisc_claims(const struct ndisc *ndisc, const struct link *own,
-    const uint8_t from[NDISC_MAC], const struct ip *ip)
-{
-	if (memcmp(from, own->mac, NDISC_MAC) == 0)
-		return false;
-	return ip_equal(&ndisc->source, ip) ||
-	       (!ndisc->is_solicitation && ip_equal(&ndisc->target, ip));
+	claim.is_contested =
+	    ip_equal(&ndisc.target, ip) &&
+	    (!ndisc.is_solicitation || ip_equal(&ndisc.source, &unspecified));
+	claim.nmac = NDISC_MAC;
+	memcpy(claim.mac, ndisc.has_mac ? ndisc.mac : frame->from, NDISC_MAC);
+	return claim;
 }

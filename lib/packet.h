@@ -3,18 +3,34 @@
  * packet.h - sends and receives packets on one interface: ARP, neighbour
  * discovery or TCP. No other file uses packet sockets.
  */
-#ifndef VIP_PACKET_H
-#define VIP_PACKET_H
+#ifndef LIB_PACKET_H
+#define LIB_PACKET_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "agents/vip/facts.h"
+#include "lib/ip.h"
 #include "lib/moment.h"
 
 struct why;
+
+#define MAC_MAX      20 /* in bytes: InfiniBand has 20, Ethernet 6 */
+#define NIC_NAME_MAX 16 /* IFNAMSIZ */
+
+/* An interface. */
+struct link {
+	int index; /* 0: unknown */
+	char name[NIC_NAME_MAX];
+	bool up;           /* switched on */
+	bool running;      /* has carrier */
+	bool resolves;     /* uses ARP or neighbour discovery */
+	unsigned hardware; /* ARPHRD_... */
+	unsigned nmac;     /* length of mac and broadcast */
+	uint8_t mac[MAC_MAX];
+	uint8_t broadcast[MAC_MAX];
+};
 
 struct packet {
 	int fd;    /* -1: not open */

@@ -3,14 +3,13 @@
  * arp_ndisc.h - builds and parses the packets of ARP and of IPv6 neighbour
  * discovery. Pure.
  */
-#ifndef AGENTS_VIP_ARP_NDISC_H
-#define AGENTS_VIP_ARP_NDISC_H
+#ifndef LIB_ARP_NDISC_H
+#define LIB_ARP_NDISC_H
 
+#include "lib/packet.h"
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
-
-#include "agents/vip/facts.h"
 
 /* IPv4 uses the ARP probe and announcement of RFC 5227. */
 
@@ -23,40 +22,18 @@ struct arp {
 	struct ip sender, target;
 };
 
-/* An ARP probe for ip. Its sender address is empty, so that it changes no ARP
- * cache. */
-size_t arp_build_probe(const struct link *link, const struct ip *ip,
-    uint8_t ret_bytes[ARP_BYTES_MAX]);
-
-/* A gratuitous ARP packet for ip, as a request or as a reply. Both are needed,
- * because some switches and firewalls ignore one kind. */
-size_t arp_build_announcement(const struct link *link, const struct ip *ip,
-    bool as_reply, uint8_t ret_bytes[ARP_BYTES_MAX]);
-
 /*
- * ARP packets for a single neighbour: an unsolicited reply, and a normal
- * request. They pass even through networks that drop gratuitous ARP. Receivers
- * that know ip update their caches (RFC 826).
+ * Builds a reply to the hardware address to_mac, or a request if that is NULL.
+ * Receivers that know the sender's address update their caches (RFC 826). A
+ * probe has no sender (NULL), so that it changes no cache. In gratuitous ARP
+ * the sender is also the target.
  */
-size_t arp_build_answer(const struct link *link, const struct ip *ip,
-    const uint8_t *to_mac, const struct ip *to,
+size_t arp_build(const struct link *link, const struct ip *sender,
+    const uint8_t *to_mac, const struct ip *target,
     uint8_t ret_bytes[ARP_BYTES_MAX]);
-size_t arp_build_question(const struct link *link, const struct ip *ip,
-    const struct ip *wanted, uint8_t ret_bytes[ARP_BYTES_MAX]);
 
 /* Returns false unless the packet is a complete IPv4 request or reply. */
 bool arp_parse(const uint8_t *bytes, size_t size, struct arp *ret_arp);
-
-/*
- * True if another machine uses ip or probes for it at the same time. Packets
- * with our own hardware address are ignored, because they may come back to us.
- */
-bool arp_contests(
-    const struct arp *arp, const struct link *own, const struct ip *ip);
-
-/* True if another machine uses ip. A probe does not count. */
-bool arp_claims(
-    const struct arp *arp, const struct link *own, const struct ip *ip);
 
 /*
  * IPv6 uses the probe of RFC 4862 and the unsolicited advertisement of RFC
@@ -107,13 +84,16 @@ size_t ndisc_build_question(const struct link *link, const struct ip *ip,
  */
 bool ndisc_parse(const uint8_t *bytes, size_t size, struct ndisc *ret_ndisc);
 
-/* True if another machine uses ip or probes for it at the same time. from is
- * the source hardware address of the frame. */
-bool ndisc_contests(const struct ndisc *ndisc, const struct link *own,
-    const uint8_t from[NDISC_MAC], const struct ip *ip);
+/* What a frame of either family says about an address. */
+struct arp_ndisc_claim {
+	bool is_used;      /* another machine uses the address */
+	bool is_contested; /* it answers for it, or probes for it like us */
+	unsigned nmac;
+	uint8_t mac[MAC_MAX]; /* of that machine */
+};
 
-/* True if another machine uses ip. A probe does not count. */
-bool ndisc_claims(const struct ndisc *ndisc, const struct link *own,
-    const uint8_t from[NDISC_MAC], const struct ip *ip);
+/* Ignores frames with our own hardware address, which may come back to us. */
+struct arp_ndisc_claim arp_ndisc_read_claim(const struct packet_frame *frame,
+    const struct link *own, const struct ip *ip);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/packet.h"
+#include "lib/packet.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -83,68 +83,26 @@ write_conditions(const struct ip *ip, struct condition *conditions)
 }
 
 /*
- * Attaches a socket filter that passes only TCP segments for ip. Each condition
- * becomes a load, and a jump to the final "drop" if the value does not match.
- */
-static bool
-filter_segments(int fd, const struct ip *ip)
-{
-	struct condition conditions[CONDITIONS_MAX];
-	struct sock_filter program[2 * CONDITIONS_MAX + 2];
-	unsigned n = write_conditions(ip, conditions);
-	struct sock_fprog filter = { (unsigned short)(2 * n + 2), program };
-
-	for (unsigned i = 0; i < n; i++) {
-		program[2 * i] = (struct sock_filter)BPF_STMT(
-		    conditions[i].load, conditions[i].at);
-		program[2 * i + 1] =
-		    (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K,
-			conditions[i].value, 0, (uint8_t)(2 * (n - i) - 1));
-	}
-	program[2 * n] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, HEADS);
-	program[2 * n + 1] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0);
-	return setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &filter,
-		   sizeof(filter)) == 0;
-}
-
-static bool
-filter_ndisc(int fd)
-{
-	struct sock_fprog filter = {
-		.len = sizeof(only_ndisc) / sizeof(only_ndisc[0]),
-		.filter = only_ndisc,
-	};
-
-	return setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &filter,
-		   sizeof(filter)) == 0;
-}
-
-/*
  * Opens the socket with protocol 0, so that it receives nothing until the
- * filter is attached and bind_socket() has bound it.
+ * filter, which may be NULL, is attached and the socket is bound.
  */
 static bool
-open_socket(struct packet *packet, const struct link *link, uint16_t protocol)
-{
-	packet->index = link->index;
-	packet->protocol = protocol;
-	packet->fd =
-	    socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-	return packet->fd >= 0;
-}
-
-static bool
-bind_socket(struct packet *packet, bool filtered, const struct link *link,
-    struct why *why)
+open_socket(struct packet *packet, const struct link *link, uint16_t protocol,
+    const struct sock_fprog *filter, struct why *why)
 {
 	struct sockaddr_ll self = {
 		.sll_family = AF_PACKET,
-		.sll_protocol = htons(packet->protocol),
-		.sll_ifindex = packet->index,
+		.sll_protocol = htons(protocol),
+		.sll_ifindex = link->index,
 	};
+	int fd =
+	    socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 
-	if (filtered &&
-	    bind(packet->fd, (struct sockaddr *)&self, sizeof(self)) == 0)
+	*packet = (struct packet){ fd, link->index, protocol };
+	if (fd >= 0 &&
+	    (filter == NULL || setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER,
+				   filter, sizeof(*filter)) == 0) &&
+	    bind(fd, (struct sockaddr *)&self, sizeof(self)) == 0)
 		return true;
 	why_set(why, "no packet socket on %s: %s", link->name, strerror(errno));
 	packet_close(packet);
@@ -155,26 +113,43 @@ bool
 packet_open(
     struct packet *packet, const struct link *link, int family, struct why *why)
 {
-	uint16_t protocol = family == AF_INET ? ETH_P_ARP : ETH_P_IPV6;
-	bool filtered = open_socket(packet, link, protocol) &&
-			(family == AF_INET || filter_ndisc(packet->fd));
+	struct sock_fprog filter = { sizeof(only_ndisc) / sizeof(only_ndisc[0]),
+		only_ndisc };
 
-	return bind_socket(packet, filtered, link, why);
+	return family == AF_INET
+		   ? open_socket(packet, link, ETH_P_ARP, NULL, why)
+		   : open_socket(packet, link, ETH_P_IPV6, &filter, why);
 }
 
+/*
+ * In the socket's filter, each condition becomes a load, and a jump to the
+ * final "drop" if the value does not match.
+ */
 bool
 packet_open_segments(struct packet *packet, const struct link *link,
     const struct ip *ip, struct why *why)
 {
-	uint16_t protocol = ip->family == AF_INET ? ETH_P_IP : ETH_P_IPV6;
-	bool filtered = open_socket(packet, link, protocol) &&
-			filter_segments(packet->fd, ip);
+	struct condition conditions[CONDITIONS_MAX];
+	struct sock_filter program[2 * CONDITIONS_MAX + 2];
+	unsigned n = write_conditions(ip, conditions);
+	struct sock_fprog filter = { (unsigned short)(2 * n + 2), program };
 	int bytes = CROWD_BYTES;
 
-	if (filtered)
-		(void)setsockopt(packet->fd, SOL_SOCKET, SO_RCVBUFFORCE, &bytes,
-		    sizeof(bytes));
-	return bind_socket(packet, filtered, link, why);
+	for (unsigned i = 0; i < n; i++) {
+		program[2 * i] = (struct sock_filter)BPF_STMT(
+		    conditions[i].load, conditions[i].at);
+		program[2 * i + 1] =
+		    (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K,
+			conditions[i].value, 0, (uint8_t)(2 * (n - i) - 1));
+	}
+	program[2 * n] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, HEADS);
+	program[2 * n + 1] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0);
+	if (!open_socket(packet, link,
+		ip->family == AF_INET ? ETH_P_IP : ETH_P_IPV6, &filter, why))
+		return false;
+	(void)setsockopt(
+	    packet->fd, SOL_SOCKET, SO_RCVBUFFORCE, &bytes, sizeof(bytes));
+	return true;
 }
 
 void

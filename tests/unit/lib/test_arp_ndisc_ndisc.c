@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/arp_ndisc.h"
+#include "lib/arp_ndisc.h"
 
 #include <string.h>
 #include <sys/socket.h>
@@ -12,13 +12,20 @@ static const struct ip vip = { AF_INET6,
 	{ 0x20, 1, 0xd, 0xb8, [13] = 0x12, 0x34, 0x56 } };
 static const struct ip host = { AF_INET6, { 0x20, 1, 0xd, 0xb8, [15] = 2 } };
 
+static struct arp_ndisc_claim
+read_claim(const uint8_t *bytes, size_t size, const struct link *from)
+{
+	struct packet_frame frame = { .size = size, .nmac = from->nmac };
+
+	memcpy(frame.from, from->mac, from->nmac);
+	memcpy(frame.bytes, bytes, size);
+	return arp_ndisc_read_claim(&frame, &own, &vip);
+}
+
 static bool
 contests(const uint8_t *bytes, size_t size, const struct link *from)
 {
-	struct ndisc ndisc;
-
-	return ndisc_parse(bytes, size, &ndisc) &&
-	       ndisc_contests(&ndisc, &own, from->mac, &vip);
+	return read_claim(bytes, size, from).is_contested;
 }
 
 /* Over the pseudo header and the message: all ones when the sum is right. */
@@ -85,10 +92,7 @@ holders_and_probers_contest_the_address(void)
 static bool
 claims(const uint8_t *bytes, size_t size, const struct link *from)
 {
-	struct ndisc ndisc;
-
-	return ndisc_parse(bytes, size, &ndisc) &&
-	       ndisc_claims(&ndisc, &own, from->mac, &vip);
+	return read_claim(bytes, size, from).is_used;
 }
 
 static void

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agents/vip/arp_ndisc.h"
+#include "lib/arp_ndisc.h"
 
 #include <string.h>
 #include <sys/socket.h>
@@ -15,12 +15,32 @@ static const struct link other = {
 static const struct ip vip = { AF_INET, { 192, 0, 2, 100 } };
 static const struct ip host = { AF_INET, { 192, 0, 2, 2 } };
 
+static size_t
+probe(const struct link *link, const struct ip *ip, uint8_t *bytes)
+{
+	return arp_build(link, NULL, NULL, ip, bytes);
+}
+
+static size_t
+announcement(
+    const struct link *link, const struct ip *ip, bool as_reply, uint8_t *bytes)
+{
+	return arp_build(link, ip, as_reply ? link->mac : NULL, ip, bytes);
+}
+
+static struct arp_ndisc_claim
+read_claim(const uint8_t *bytes, size_t size)
+{
+	struct packet_frame frame = { .size = size };
+
+	memcpy(frame.bytes, bytes, size);
+	return arp_ndisc_read_claim(&frame, &own, &vip);
+}
+
 static bool
 contests(const uint8_t *bytes, size_t size)
 {
-	struct arp arp;
-
-	return arp_parse(bytes, size, &arp) && arp_contests(&arp, &own, &vip);
+	return read_claim(bytes, size).is_contested;
 }
 
 static void
@@ -30,7 +50,7 @@ a_probe_asks_for_the_address_in_nobodys_name(void)
 		1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 192, 0, 2, 100 };
 	uint8_t bytes[ARP_BYTES_MAX];
 
-	CHECK_EQ(arp_build_probe(&own, &vip, bytes), sizeof(wanted));
+	CHECK_EQ(probe(&own, &vip, bytes), sizeof(wanted));
 	CHECK(IS_MEM(bytes, wanted, sizeof(wanted)));
 }
 
@@ -41,8 +61,7 @@ an_announcement_names_the_address_on_both_sides(void)
 	struct arp arp;
 
 	for (int as_reply = 0; as_reply < 2; as_reply++) {
-		size_t size =
-		    arp_build_announcement(&own, &vip, as_reply, bytes);
+		size_t size = announcement(&own, &vip, as_reply, bytes);
 
 		CHECK(arp_parse(bytes, size, &arp));
 		CHECK_EQ(arp.is_request, !as_reply);
@@ -57,12 +76,12 @@ an_answer_and_a_question_tell_where_the_address_is_and_are_not_gratuitous(void)
 {
 	uint8_t bytes[ARP_BYTES_MAX];
 	struct arp arp;
-	size_t size = arp_build_answer(&own, &vip, other.mac, &host, bytes);
+	size_t size = arp_build(&own, &vip, other.mac, &host, bytes);
 
 	CHECK(arp_parse(bytes, size, &arp) && !arp.is_request);
 	CHECK(ip_equal(&arp.sender, &vip) && ip_equal(&arp.target, &host));
 	CHECK(IS_MEM(arp.sender_mac, own.mac, 6));
-	size = arp_build_question(&own, &vip, &host, bytes);
+	size = arp_build(&own, &vip, NULL, &host, bytes);
 	CHECK(arp_parse(bytes, size, &arp) && arp.is_request);
 	CHECK(ip_equal(&arp.sender, &vip) && ip_equal(&arp.target, &host));
 }
@@ -71,10 +90,10 @@ static void
 whoever_speaks_with_the_address_contests_it(void)
 {
 	uint8_t bytes[ARP_BYTES_MAX];
-	size_t size = arp_build_announcement(&other, &vip, true, bytes);
+	size_t size = announcement(&other, &vip, true, bytes);
 
 	CHECK(contests(bytes, size));
-	size = arp_build_announcement(&other, &vip, false, bytes);
+	size = announcement(&other, &vip, false, bytes);
 	CHECK(contests(bytes, size));
 }
 
@@ -82,7 +101,7 @@ static void
 a_probe_of_another_machine_contests_it_as_well(void)
 {
 	uint8_t bytes[ARP_BYTES_MAX];
-	size_t size = arp_build_probe(&other, &vip, bytes);
+	size_t size = probe(&other, &vip, bytes);
 
 	CHECK(contests(bytes, size));
 }
@@ -90,9 +109,7 @@ a_probe_of_another_machine_contests_it_as_well(void)
 static bool
 claims(const uint8_t *bytes, size_t size)
 {
-	struct arp arp;
-
-	return arp_parse(bytes, size, &arp) && arp_claims(&arp, &own, &vip);
+	return read_claim(bytes, size).is_used;
 }
 
 static void
@@ -101,14 +118,14 @@ only_an_announcement_of_another_machine_claims_the_address(void)
 	uint8_t bytes[ARP_BYTES_MAX];
 
 	for (int as_reply = 0; as_reply < 2; as_reply++) {
-		CHECK(claims(bytes,
-		    arp_build_announcement(&other, &vip, as_reply, bytes)));
-		CHECK(!claims(bytes,
-		    arp_build_announcement(&own, &vip, as_reply, bytes)));
-		CHECK(!claims(bytes,
-		    arp_build_announcement(&other, &host, as_reply, bytes)));
+		CHECK(
+		    claims(bytes, announcement(&other, &vip, as_reply, bytes)));
+		CHECK(
+		    !claims(bytes, announcement(&own, &vip, as_reply, bytes)));
+		CHECK(!claims(
+		    bytes, announcement(&other, &host, as_reply, bytes)));
 	}
-	CHECK(!claims(bytes, arp_build_probe(&other, &vip, bytes)));
+	CHECK(!claims(bytes, probe(&other, &vip, bytes)));
 }
 
 static void
@@ -116,19 +133,17 @@ our_own_packets_and_other_addresses_do_not_count(void)
 {
 	uint8_t bytes[ARP_BYTES_MAX];
 
-	CHECK(!contests(bytes, arp_build_probe(&own, &vip, bytes)));
-	CHECK(
-	    !contests(bytes, arp_build_announcement(&own, &vip, true, bytes)));
-	CHECK(!contests(bytes, arp_build_probe(&other, &host, bytes)));
-	CHECK(!contests(
-	    bytes, arp_build_announcement(&other, &host, true, bytes)));
+	CHECK(!contests(bytes, probe(&own, &vip, bytes)));
+	CHECK(!contests(bytes, announcement(&own, &vip, true, bytes)));
+	CHECK(!contests(bytes, probe(&other, &host, bytes)));
+	CHECK(!contests(bytes, announcement(&other, &host, true, bytes)));
 }
 
 static void
 who_only_looks_for_the_holder_does_not_contest_it(void)
 {
 	uint8_t bytes[ARP_BYTES_MAX];
-	size_t size = arp_build_probe(&other, &vip, bytes);
+	size_t size = probe(&other, &vip, bytes);
 
 	memcpy(bytes + 14, host.bytes, 4); /* asked in its own name */
 	CHECK(!contests(bytes, size));
@@ -139,7 +154,7 @@ hardware_addresses_of_infiniband_fit(void)
 {
 	struct link ib = { .hardware = 32, .nmac = 20, .mac = { 0x80 } };
 	uint8_t bytes[ARP_BYTES_MAX];
-	size_t size = arp_build_announcement(&ib, &vip, true, bytes);
+	size_t size = announcement(&ib, &vip, true, bytes);
 	struct arp arp;
 
 	CHECK_EQ(size, ARP_BYTES_MAX);
@@ -151,7 +166,7 @@ static void
 what_is_cut_or_of_another_kind_is_refused(void)
 {
 	uint8_t bytes[ARP_BYTES_MAX], spoilt[ARP_BYTES_MAX];
-	size_t size = arp_build_probe(&other, &vip, bytes);
+	size_t size = probe(&other, &vip, bytes);
 	struct arp arp;
 
 	for (size_t cut = 0; cut < size; cut++)
