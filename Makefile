@@ -156,7 +156,8 @@ $(call archives,cli): $(BUILD)/finding_rows.o
 
 # What the command links.  The daemons and the agents stay without GLib, which aborts
 # when memory runs out and starts threads.
-COMMAND_LIBS := -lxml2 -ljson-c -lgio-2.0 -lgobject-2.0 -lglib-2.0
+# libxml2 is loaded at need (ocf/xpath.h); this makes the packages depend on it.
+COMMAND_LIBS := -Wl,--push-state,--no-as-needed -lxml2 -Wl,--pop-state -ljson-c -lgio-2.0 -lgobject-2.0 -lglib-2.0
 CATALOG := $(BUILD)/catalogs/zh_CN/LC_MESSAGES/gaussha.mo
 $(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli backup) $(SHARED) | $(CATALOG)
 	$(LINK) $(COMMAND_LIBS) -ldl -lqb -lcpg -lcorosync_common -lcrypto

@@ -14,11 +14,11 @@
 #include "backup/backup_host.h"
 #include "backup/backup_tablespaces.h"
 #include "cli/cluster/cib.h"
-#include "cli/cluster/xml.h"
 #include "cli/tool.h"
 #include "gauss/files/small_file.h"
 #include "lib/run.h"
 #include "lib/text.h"
+#include "ocf/xpath.h"
 
 #define CONTROL_MAX 16384
 #define VALUE_MAX   128
@@ -53,23 +53,21 @@ backup_properties_query(const char *database, const char *node,
 	    name[BACKUP_TEXT_MAX];
 	struct backup_config *config = &ret_properties->config;
 	struct cib_answer answer;
-	xmlDoc *document = NULL;
+	const struct xpath_element *document = NULL;
 
 	*ret_properties = (struct backup_properties){ 0 };
 	if (cib_query("crm_config", moment_after(moment_now(), TOOL_MS),
 		&answer, why))
-		document = xml_read(answer.text, answer.size, why);
+		document = xpath_read(answer.text, answer.size, why);
 	if (document == NULL) {
 		why_prefix(why, "Pacemaker's configuration cannot be read");
 		return -1;
 	}
 	for (unsigned i = 0; i < G_N_ELEMENTS(values); i++)
-		if (!xml_find_pair(xmlDocGetRootElement(document),
-			"cluster_property_set",
-			backup_property_name(i, database, node, name),
-			values[i], BACKUP_TEXT_MAX))
-			values[i][0] = '\0';
-	xmlFreeDoc(document);
+		snprintf(values[i], BACKUP_TEXT_MAX, "%s",
+		    xpath_pair(document, "cluster_property_set",
+			backup_property_name(i, database, node, name), ""));
+	(void)xpath_close(document);
 	backup_result_parse(
 	    values[BACKUP_PROPERTY_RESULT], &ret_properties->result);
 	backup_proving_parse(

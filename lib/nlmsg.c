@@ -159,6 +159,7 @@ int
 nlmsg_exchange(int protocol, struct nlmsg_request *request,
     struct moment deadline, nlmsg_reader *each, void *context)
 {
+	struct sockaddr_nl kernel = { .nl_family = AF_NETLINK };
 	uint32_t size = (uint32_t)request->size;
 	int fd = nlmsg_open(protocol, 0), result;
 
@@ -166,8 +167,8 @@ nlmsg_exchange(int protocol, struct nlmsg_request *request,
 		return fd;
 	memcpy(request->bytes + offsetof(struct nlmsghdr, nlmsg_len), &size,
 	    sizeof(size));
-	/* Without an address, the message goes to the kernel. */
-	result = send(fd, request->bytes, size, 0) < 0
+	result = sendto(fd, request->bytes, size, 0, (struct sockaddr *)&kernel,
+		     sizeof(kernel)) < 0
 		     ? -errno
 		     : read_answer(fd, deadline, each, context);
 	close(fd);

@@ -14,6 +14,7 @@
 
 #include "lib/log.h"
 #include "lib/own_files.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 #include "ocf/param.h"
@@ -92,15 +93,6 @@ write_file(const char *path, const struct degradation *degradation)
 		close(fd);
 }
 
-static char meta_value[ATTRIBUTE_MAX];
-
-static const char *
-lookup_meta(const char *name)
-{
-	(void)name;
-	return meta_value;
-}
-
 /*
  * Returns the resource's failure-timeout in seconds. Returns 0 if failures
  * never expire, or if the value has a format that only Pacemaker can parse.
@@ -112,10 +104,11 @@ failure_timeout_s(const char *resource, struct moment deadline)
 		.type = PARAM_SECONDS,
 		.fallback = "0",
 		.max = 365 * 86400 };
+	char value[ATTRIBUTE_MAX];
 	unsigned seconds = 0;
 
-	if (!pacemaker_get_meta(resource, row.name, meta_value, deadline) ||
-	    !param_read(&row, 1, lookup_meta, &seconds, sizeof(seconds), NULL))
+	if (!pacemaker_get_meta(resource, row.name, value, deadline) ||
+	    !param_read_one(&row, value, &seconds, NULL))
 		return 0;
 	return seconds;
 }
@@ -292,14 +285,6 @@ print_usage(const struct agent *agent, FILE *out)
 	fputc('\n', out);
 }
 
-static enum ocf_status
-print_metadata(const char *text)
-{
-	return fputs(text, stdout) >= 0 && fflush(stdout) == 0
-		   ? OCF_SUCCESS
-		   : OCF_ERR_GENERIC;
-}
-
 /*
  * Returns the result for parameters that cannot be used at all. Such a resource
  * cannot have been started. A stop therefore succeeds, because its failure
@@ -343,11 +328,8 @@ judge_unreadable(const struct agent *agent, const struct call *call,
 static bool
 is_lenient(const struct call *call)
 {
-	return is_called(call->action, "monitor") ||
-	       is_called(call->action, "stop") ||
-	       is_called(call->action, "promote") ||
-	       is_called(call->action, "demote") ||
-	       is_called(call->action, "reload-agent");
+	return text_has_word(
+	    "monitor stop promote demote reload-agent", call->action);
 }
 
 static bool
@@ -369,6 +351,12 @@ read_params(const struct agent *agent, const struct call *call, void *params,
 		    why->text);
 	why->text[0] = '\0';
 	return true;
+}
+
+static bool
+is_degraded_status(enum ocf_status status)
+{
+	return status == OCF_DEGRADED || status == OCF_DEGRADED_PROMOTED;
 }
 
 static bool
@@ -404,21 +392,10 @@ report_result(enum ocf_status status, const struct call *call, struct why *why)
 		return;
 	if (why->text[0] == '\0')
 		why_set(why, "%s: %s", call->action, ocf_status_text(status));
-	if (status == OCF_DEGRADED || status == OCF_DEGRADED_PROMOTED)
+	if (is_degraded_status(status))
 		log_degraded_reason(why->text);
 	else
 		log_exit_reason(why->text);
-}
-
-static void
-track_degradation(enum ocf_status status, const struct call *call)
-{
-	bool is_degraded =
-	    status == OCF_DEGRADED || status == OCF_DEGRADED_PROMOTED;
-
-	if (is_called(call->action, "monitor") && !call->probe &&
-	    (is_degraded || is_good(status)))
-		update_degradation(call->instance, is_degraded, call->deadline);
 }
 
 static enum ocf_status
@@ -440,7 +417,10 @@ run_action(const struct agent *agent, const struct agent_action *action,
 		status = judge_unfit(call, &unfit, status, &why);
 	}
 	report_result(status, call, &why);
-	track_degradation(status, call);
+	if (is_called(call->action, "monitor") && !call->probe &&
+	    (is_degraded_status(status) || is_good(status)))
+		update_degradation(
+		    call->instance, is_degraded_status(status), call->deadline);
 	free(params);
 	return status;
 }
@@ -456,7 +436,9 @@ agent_main(
 	enum ocf_status status;
 
 	if (is_called(name, "meta-data"))
-		return (int)print_metadata(metadata_text);
+		return fputs(metadata_text, stdout) >= 0 && fflush(stdout) == 0
+			   ? OCF_SUCCESS
+			   : OCF_ERR_GENERIC;
 	if (is_called(name, "usage") || action == NULL) {
 		bool asked = is_called(name, "usage");
 

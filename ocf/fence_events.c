@@ -11,42 +11,6 @@
 #define SUCCESSES                                                              \
 	"//fence_event[@status='success' and (@action='off' or @action='reboot')]"
 
-/* Parses a time zone such as "+01:00" or "-0130" after blanks. The default is
- * UTC. */
-static int64_t
-read_offset_s(const char *text)
-{
-	int hours = 0, minutes = 0;
-	char sign;
-
-	text += strspn(text, ".0123456789 ");
-	sign = *text;
-	if (sign != '+' && sign != '-')
-		return 0;
-	text++;
-	if (sscanf(text, "%2d:%2d", &hours, &minutes) != 2 &&
-	    sscanf(text, "%2d%2d", &hours, &minutes) != 2)
-		return 0;
-	return (sign == '-' ? -1 : 1) * (hours * 3600 + minutes * 60);
-}
-
-/* Parses "2026-11-25 03:11:22.123456 +01:00"; the format differs between
- * versions of Pacemaker. */
-static int64_t
-read_time_s(const char *text)
-{
-	struct tm when = { 0 };
-	const char *rest = strptime(text, "%Y-%m-%d", &when);
-
-	if (rest == NULL)
-		return 0;
-	rest += *rest == 'T' || *rest == ' ';
-	rest = strptime(rest, "%H:%M:%S", &when);
-	if (rest == NULL)
-		return 0;
-	return (int64_t)timegm(&when) - read_offset_s(rest);
-}
-
 /*
  * Reads one fencing from the history. Returns false if it has no target or no
  * time. Any other name that is too long is left empty.
@@ -60,7 +24,8 @@ read_event(const struct xpath_element *element, struct fence_event *ret_event)
 	    element, "delegate", ret_event->delegate, FENCE_NAME_MAX);
 	(void)xpath_copy(element, "client", ret_event->client, FENCE_NAME_MAX);
 	(void)xpath_copy(element, "origin", ret_event->origin, FENCE_NAME_MAX);
-	ret_event->when_s = read_time_s(xpath_attribute(element, "completed"));
+	ret_event->when_s =
+	    xpath_time_s(xpath_attribute(element, "completed"), false);
 	return ret_event->target[0] != '\0' && ret_event->when_s != 0;
 }
 
@@ -82,14 +47,13 @@ add_event(struct fence_events *events, const struct fence_event *event)
 
 bool
 fence_events_parse(
-    struct xpath_document *document, struct fence_events *ret_events)
+    const struct xpath_element *document, struct fence_events *ret_events)
 {
-	struct xpath_list found = xpath_find(document, NULL, SUCCESSES);
 	struct fence_event event;
 
 	ret_events->n = 0;
-	for (unsigned i = 0; i < found.n; i++)
-		if (read_event(found.elements[i], &event))
+	XPATH_EACH (one, document, SUCCESSES)
+		if (read_event(one, &event))
 			add_event(ret_events, &event);
 	return xpath_close(document);
 }

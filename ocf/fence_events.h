@@ -10,7 +10,7 @@
 
 #include "lib/moment.h"
 
-struct xpath_document;
+struct xpath_element;
 
 #define FENCE_EVENTS_MAX 32
 #define FENCE_NAME_MAX   64
@@ -35,7 +35,7 @@ struct fence_events {
  * Returns false if it cannot be read.
  */
 bool fence_events_parse(
-    struct xpath_document *document, struct fence_events *ret_events);
+    const struct xpath_element *document, struct fence_events *ret_events);
 
 /* Queries the history of a node, or of all nodes for "*". Returns false if the
  * query fails. */

@@ -4,10 +4,11 @@
 #include <ctype.h>
 #include <string.h>
 
-#include <libxml/xmlwriter.h>
+#include <libxml/parser.h>
 
 #include "ocf/agent.h"
 #include "ocf/param.h"
+#include "stdarg.h"
 
 /*
  * Declarations that are missing in ra-api-1.dtd, which is older than OCF 1.1;
@@ -19,69 +20,29 @@
 	"\n<!ATTLIST parameter reloadable (1|0) #IMPLIED>"                     \
 	"\n<!ATTLIST action name CDATA #REQUIRED>\n"
 
-/* Remembers whether any call of libxml2 has failed, so that the functions below
- * need not check each call. */
-struct document {
-	xmlTextWriterPtr writer;
-	bool ok;
-};
-
-static void
-begin_element(struct document *document, const char *element)
-{
-	if (xmlTextWriterStartElement(document->writer, BAD_CAST element) < 0)
-		document->ok = false;
-}
-
-static void
-end_element(struct document *document)
-{
-	if (xmlTextWriterEndElement(document->writer) < 0)
-		document->ok = false;
-}
-
-/* Returns true if the text is UTF-8. libxml2 would only warn about other bytes.
+/*
+ * Writes a piece of XML, in which each %s is replaced by the next text,
+ * escaped. Returns false if a text is not UTF-8.
  */
-static bool
-is_text(const char *value)
+static bool __attribute__((format(printf, 2, 3)))
+put_xml(FILE *out, const char *format, ...)
 {
-	return xmlCheckUTF8(BAD_CAST value) == 1;
-}
+	const char *next;
+	bool ok = true;
+	va_list texts;
 
-static void
-set_attribute(struct document *document, const char *name, const char *value)
-{
-	if (!is_text(value) || xmlTextWriterWriteAttribute(document->writer,
-				   BAD_CAST name, BAD_CAST value) < 0)
-		document->ok = false;
-}
+	va_start(texts, format);
+	for (; (next = strstr(format, "%s")) != NULL; format = next + 2) {
+		const xmlChar *text = BAD_CAST va_arg(texts, const char *);
+		xmlChar *escaped = xmlEncodeSpecialChars(NULL, text);
 
-static void
-attribute_number(struct document *document, const char *name, unsigned value,
-    const char *unit)
-{
-	char text[32];
-
-	snprintf(text, sizeof(text), "%u%s", value, unit);
-	set_attribute(document, name, text);
-}
-
-static void
-write_text(struct document *document, const char *what)
-{
-	if (!is_text(what) ||
-	    xmlTextWriterWriteString(document->writer, BAD_CAST what) < 0)
-		document->ok = false;
-}
-
-/* Writes a longdesc or shortdesc. */
-static void
-describe(struct document *document, const char *element, const char *what)
-{
-	begin_element(document, element);
-	set_attribute(document, "lang", "en");
-	write_text(document, what);
-	end_element(document);
+		ok &= escaped != NULL && xmlCheckUTF8(text) == 1 &&
+		      fprintf(out, "%.*s%s", (int)(next - format), format,
+			  (char *)escaped) >= 0;
+		xmlFree(escaped);
+	}
+	va_end(texts);
+	return fputs(format, out) >= 0 && ok;
 }
 
 /* Uses only types that the DTD, OCF 1.1 and pcs all support. Each of "time",
@@ -89,145 +50,87 @@ describe(struct document *document, const char *element, const char *what)
 static const char *
 content_type(enum param_type type)
 {
-	switch (type) {
-	case PARAM_FLAG:
+	if (type == PARAM_FLAG)
 		return "boolean";
-	case PARAM_COUNT:
-		return "integer";
-	case PARAM_TEXT:
-	case PARAM_SECONDS:
-	case PARAM_CHOICE:
-		return "string";
-	}
-	return "string";
+	return type == PARAM_COUNT ? "integer" : "string";
 }
 
 /*
- * Writes the descriptions of a parameter. The long one repeats the short one
- * and the default, because pcs shows only the long one.
+ * OCF 1.1 uses the attribute "unique-group", older versions use "unique". The
+ * long description repeats the short one and the default, because pcs shows
+ * only the long one.
  */
-static void
-describe_parameter(struct document *document, const struct param *row)
+static bool
+write_parameter(FILE *out, const struct param *row)
 {
+	const char *fallback = row->fallback;
 	char values[256];
 
 	param_describe_values(row, values, sizeof(values));
-	begin_element(document, "longdesc");
-	set_attribute(document, "lang", "en");
-	write_text(document, row->brief);
-	write_text(document, ".  ");
-	write_text(document, row->advice);
-	write_text(document, values);
-	if (row->fallback != NULL && row->fallback[0] != '\0') {
-		write_text(document, " Default: ");
-		write_text(document, row->fallback);
-		write_text(document, ".");
-	}
-	end_element(document);
-	describe(document, "shortdesc", row->brief);
+	return put_xml(out,
+		   "  <parameter name=\"%s\" required=\"%s\" unique=\"%s\"",
+		   row->name, fallback == NULL ? "1" : "0",
+		   row->unique ? "1" : "0") &&
+	       (!row->unique ||
+		   put_xml(out, " unique-group=\"%s\"", row->name)) &&
+	       put_xml(out,
+		   " reloadable=\"%s\">\n   <longdesc lang=\"en\">%s.  %s%s",
+		   row->reloadable ? "1" : "0", row->brief, row->advice,
+		   values) &&
+	       (fallback == NULL || fallback[0] == '\0' ||
+		   put_xml(out, " Default: %s.", fallback)) &&
+	       put_xml(out,
+		   "</longdesc>\n   <shortdesc lang=\"en\">%s</shortdesc>\n"
+		   "   <content type=\"%s\"",
+		   row->brief, content_type(row->type)) &&
+	       (fallback == NULL ||
+		   put_xml(out, " default=\"%s\"", fallback)) &&
+	       put_xml(out, "/>\n  </parameter>\n");
 }
 
 static void
-write_parameter(struct document *document, const struct param *row)
+write_action(FILE *out, const struct agent_action *action)
 {
-	begin_element(document, "parameter");
-	set_attribute(document, "name", row->name);
-	set_attribute(document, "required", row->fallback == NULL ? "1" : "0");
-	/*
-	 * OCF 1.1 uses the attribute "unique-group", older versions use
-	 * "unique".
-	 */
-	set_attribute(document, "unique", row->unique ? "1" : "0");
-	if (row->unique)
-		set_attribute(document, "unique-group", row->name);
-	set_attribute(document, "reloadable", row->reloadable ? "1" : "0");
-	describe_parameter(document, row);
-	begin_element(document, "content");
-	set_attribute(document, "type", content_type(row->type));
-	if (row->fallback != NULL)
-		set_attribute(document, "default", row->fallback);
-	end_element(document);
-	end_element(document);
-}
-
-static void
-write_action(struct document *document, const struct agent_action *action)
-{
-	begin_element(document, "action");
-	set_attribute(document, "name", action->name);
-	attribute_number(document, "timeout", action->timeout_s, "s");
+	fprintf(out, "  <action name=\"%s\" timeout=\"%us\"", action->name,
+	    action->timeout_s);
 	if (action->interval_s != 0)
-		attribute_number(document, "interval", action->interval_s, "s");
+		fprintf(out, " interval=\"%us\"", action->interval_s);
 	if (action->depth != 0)
-		attribute_number(document, "depth", action->depth, "");
+		fprintf(out, " depth=\"%u\"", action->depth);
 	if (action->role != NULL)
-		set_attribute(document, "role", action->role);
-	end_element(document);
-}
-
-static void
-write_agent(struct document *document, const struct agent *agent)
-{
-	begin_element(document, "resource-agent");
-	set_attribute(document, "name", agent->name);
-	set_attribute(document, "version", agent->version);
-	begin_element(document, "version"); /* version of OCF */
-	write_text(document, "1.1");
-	end_element(document);
-	describe(document, "longdesc", agent->advice);
-	describe(document, "shortdesc", agent->brief);
-	begin_element(document, "parameters");
-	for (size_t i = 0; i < agent->nparams; i++)
-		write_parameter(document, &agent->params[i]);
-	end_element(document);
-	begin_element(document, "actions");
-	for (size_t i = 0; i < agent->nactions; i++)
-		write_action(document, &agent->actions[i]);
-	end_element(document);
-	end_element(document);
-}
-
-static bool
-write_document(xmlTextWriterPtr writer, const struct agent *agent)
-{
-	struct document document = { writer, true };
-
-	xmlTextWriterSetIndent(writer, 1);
-	if (xmlTextWriterStartDocument(writer, NULL, NULL, NULL) < 0 ||
-	    xmlTextWriterWriteDTD(writer, BAD_CAST "resource-agent", NULL,
-		BAD_CAST "ra-api-1.dtd", BAD_CAST SUBSET) < 0)
-		return false;
-	write_agent(&document, agent);
-	return xmlTextWriterEndDocument(writer) >= 0 && document.ok;
+		fprintf(out, " role=\"%s\"", action->role);
+	fputs("/>\n", out);
 }
 
 bool
 metadata_print(const struct agent *agent, FILE *out)
 {
-	xmlBufferPtr buffer = xmlBufferCreate();
-	xmlTextWriterPtr writer =
-	    buffer != NULL ? xmlNewTextWriterMemory(buffer, 0) : NULL;
-	bool ok = writer != NULL && write_document(writer, agent);
-	size_t length;
+	bool ok = put_xml(out,
+	    "<?xml version=\"1.0\"?>\n"
+	    "<!DOCTYPE resource-agent\nSYSTEM \"ra-api-1.dtd\" [" SUBSET "]>\n"
+	    "<resource-agent name=\"%s\" version=\"%s\">\n"
+	    " <version>1.1</version>\n" /* of OCF */
+	    " <longdesc lang=\"en\">%s</longdesc>\n"
+	    " <shortdesc lang=\"en\">%s</shortdesc>\n <parameters>\n",
+	    agent->name, agent->version, agent->advice, agent->brief);
 
-	xmlFreeTextWriter(writer); /* flushes into the buffer */
-	length = ok ? (size_t)xmlBufferLength(buffer) : 0;
-	if (ok)
-		ok = fwrite(xmlBufferContent(buffer), 1, length, out) ==
-			 length &&
-		     fflush(out) == 0;
-	xmlBufferFree(buffer);
-	return ok;
+	for (size_t i = 0; i < agent->nparams; i++)
+		ok &= write_parameter(out, &agent->params[i]);
+	fputs(" </parameters>\n <actions>\n", out);
+	for (size_t i = 0; i < agent->nactions; i++)
+		write_action(out, &agent->actions[i]);
+	fputs(" </actions>\n</resource-agent>\n", out);
+	return fflush(out) == 0 && ferror(out) == 0 && ok;
 }
 
 /* Escapes characters that have a meaning for roff: backslashes, hyphens, and
  * requests at the beginning of a line. */
 static void
-put_text(FILE *out, const char *text)
+put_part(FILE *out, const char *text, size_t length)
 {
 	bool line_begins = true;
 
-	for (const char *p = text; *p != '\0'; p++) {
+	for (const char *p = text; p < text + length; p++) {
 		if (line_begins && (*p == '.' || *p == '\''))
 			fputs("\\&", out);
 		line_begins = *p == '\n';
@@ -240,15 +143,10 @@ put_text(FILE *out, const char *text)
 	}
 }
 
-/* Returns the position of the last blank in the first `length` bytes, or length
- * if there is none. */
-static size_t
-last_blank(const char *text, size_t length)
+static void
+put_text(FILE *out, const char *text)
 {
-	for (size_t i = length; i > 0; i--)
-		if (text[i] == ' ')
-			return i;
-	return length;
+	put_part(out, text, strlen(text));
 }
 
 /*
@@ -258,20 +156,12 @@ last_blank(const char *text, size_t length)
 static void
 put_paragraphs(FILE *out, const char *text, const char *break_with)
 {
-	char line[512];
-
 	while (*text != '\0') {
 		size_t length = strcspn(text, "\n");
 
-		/* Split a long line; roff joins the pieces. */
-		if (length >= sizeof(line))
-			length = last_blank(text, sizeof(line) - 1);
-		memcpy(line, text, length);
-		line[length] = '\0';
-		put_text(out, line);
+		put_part(out, text, length);
 		fputc('\n', out);
-		text += length;
-		text += *text == ' ' || *text == '\n';
+		text += length + (text[length] == '\n');
 		if (*text == '\n')
 			fprintf(out, "%s\n", break_with);
 		text += strspn(text, "\n");
@@ -279,17 +169,11 @@ put_paragraphs(FILE *out, const char *text, const char *break_with)
 }
 
 static void
-put_upper(FILE *out, const char *text)
-{
-	for (const char *p = text; *p != '\0'; p++)
-		fputc(toupper((unsigned char)*p), out);
-}
-
-static void
 put_head(FILE *out, const struct agent *agent)
 {
 	fputs(".TH OCF_GAUSSHA_", out);
-	put_upper(out, agent->name);
+	for (const char *p = agent->name; *p != '\0'; p++)
+		fputc(toupper((unsigned char)*p), out);
 	fprintf(out, " 7 \"\" \"GaussHA %s\" \"OCF resource agents\"\n",
 	    agent->version);
 	fprintf(out, ".SH NAME\nocf_gaussha_%s \\- ", agent->name);

@@ -14,7 +14,53 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-#define AGAIN_MS 100
+#define AGAIN_MS   100
+#define OPTION_MAX 600 /* "--update=" and a value */
+
+struct tool_line {
+	char words[8][OPTION_MAX];
+	const char *argv[8 + 1];
+};
+
+/*
+ * Splits a command line at its blanks. A word may end in %s, which is replaced
+ * by the next value, whatever that contains. Write options as "--name=%s",
+ * because a value such as -1000 would be parsed as an option.
+ */
+static const char *const *
+split_line(struct tool_line *line, const char *text, const char *const *values)
+{
+	unsigned n = 0;
+
+	for (; *text != '\0'; n++) {
+		int length = (int)strcspn(text, "% ");
+
+		snprintf(line->words[n], OPTION_MAX, "%.*s%s", length, text,
+		    text[length] == '%' ? *values++ : "");
+		line->argv[n] = line->words[n];
+		text += strcspn(text, " ");
+		text += strspn(text, " ");
+	}
+	line->argv[n] = NULL;
+	return line->argv;
+}
+
+#define VALUES(...) ((const char *const[]){ __VA_ARGS__ })
+
+/* The output of the last run_tool(). It is static, because a daemon that locks
+ * its memory has a small stack. */
+static struct run tool;
+
+static bool
+run_tool(const char *text, const char *const *values, struct moment deadline,
+    struct why *why)
+{
+	static struct tool_line line;
+
+	tool = (struct run){ .argv = split_line(&line, text, values),
+		.deadline = deadline };
+	return run(&tool, why);
+}
 
 /* Parses "1 n1 member", "2 n2 lost" or "0 n3 ". */
 static bool
@@ -44,13 +90,10 @@ bool
 pacemaker_known_nodes(
     struct known_nodes *ret_known, struct moment deadline, struct why *why)
 {
-	const char *const argv[] = { "crm_node", "--list", NULL };
-	struct run list = { .argv = argv, .deadline = deadline };
-
 	ret_known->n = 0;
-	if (!run(&list, why))
+	if (!run_tool("crm_node --list", NULL, deadline, why))
 		return false;
-	pacemaker_parse_nodes(list.output, ret_known);
+	pacemaker_parse_nodes(tool.output, ret_known);
 	return true;
 }
 
@@ -77,27 +120,23 @@ pacemaker_node_by_id(const struct known_nodes *known, uint32_t id)
 bool
 pacemaker_forget_node(const char *name, struct moment deadline, struct why *why)
 {
-	const char *const argv[] = { "chrt", "--idle", "0", "crm_node",
-		"--force", "--remove", name, NULL };
 	struct known_nodes known;
 
 	while (pacemaker_known_nodes(&known, deadline, why)) {
-		struct run forget = { .argv = argv, .deadline = deadline };
-
 		if (pacemaker_node_by_name(&known, name) == NULL)
 			return true;
 		if (moment_left_ms(deadline, moment_now()) == 0)
 			return why_fail(why,
 			    "Pacemaker's controller still has %s: run crm_node --force --remove %s until crm_node --list no longer shows it",
 			    name, name);
-		if (!run(&forget, why))
+		if (!run_tool("chrt --idle 0 crm_node --force --remove %s",
+			VALUES(name), deadline, why))
 			(void)poll(NULL, 0, AGAIN_MS);
 	}
 	return false;
 }
 
-#define OPTION_MAX 600 /* "--update=" and a value */
-#define BLANKS     " \t\r\n"
+#define BLANKS " \t\r\n"
 
 /* Exit status of crm_node --quorum without quorum (CRM_EX_QUORUM), up to
  * Pacemaker 2.1.6; later versions exit with 0. */
@@ -133,19 +172,17 @@ bool
 pacemaker_node_name(
     char ret_name[NODE_NAME_MAX], struct moment deadline, struct why *why)
 {
-	const char *const argv[] = { "crm_node", "--name", NULL };
-	struct run node = { .argv = argv, .deadline = deadline };
 	const char *given = name_from_environment();
 	struct utsname host;
 
 	if (given != NULL && next_word(given, ret_name, NODE_NAME_MAX) != NULL)
 		return true;
-	if (run(&node, why) &&
-	    next_word(node.output, ret_name, NODE_NAME_MAX) != NULL)
+	if (run_tool("crm_node --name", NULL, deadline, why) &&
+	    next_word(tool.output, ret_name, NODE_NAME_MAX) != NULL)
 		return true;
 	/* After a timeout do not use the host name, because the cluster may use
 	 * another name. */
-	if (node.timed_out || uname(&host) != 0)
+	if (tool.timed_out || uname(&host) != 0)
 		return false;
 	return next_word(host.nodename, ret_name, NODE_NAME_MAX) != NULL;
 }
@@ -153,23 +190,19 @@ pacemaker_node_name(
 bool
 pacemaker_is_there(struct moment deadline)
 {
-	const char *const argv[] = { "crm_node", "--quorum", NULL };
-	struct run quorum = { .argv = argv, .deadline = deadline };
-
-	return name_from_environment() != NULL || run(&quorum, NULL) ||
-	       quorum.exit_status == STATUS_NO_QUORUM;
+	return name_from_environment() != NULL ||
+	       run_tool("crm_node --quorum", NULL, deadline, NULL) ||
+	       tool.exit_status == STATUS_NO_QUORUM;
 }
 
 bool
 pacemaker_members(
     struct nodes *ret_members, struct moment deadline, struct why *why)
 {
-	const char *const argv[] = { "crm_node", "--partition", NULL };
-	struct run partition = { .argv = argv, .deadline = deadline };
 	struct nodes members = { .n = 0 };
-	const char *rest = partition.output;
+	const char *rest = tool.output;
 
-	if (!run(&partition, why))
+	if (!run_tool("crm_node --partition", NULL, deadline, why))
 		return false;
 	while (members.n < NODES_MAX &&
 	       (rest = next_word(
@@ -178,65 +211,38 @@ pacemaker_members(
 	if (members.n == 0 || (rest != NULL && rest[strspn(rest, BLANKS)]))
 		return why_fail(why,
 		    "crm_node names no members that can be used: %s",
-		    partition.output);
+		    tool.output);
 	*ret_members = members;
 	return true;
+}
+
+/* Tools that run in parallel. */
+static struct run runs[RUNS_MAX];
+
+static void
+prepare_run(size_t i, const char *text, const char *const *values,
+    struct moment deadline)
+{
+	static struct tool_line lines[RUNS_MAX];
+
+	runs[i].argv = split_line(&lines[i], text, values);
+	runs[i].deadline = deadline;
 }
 
 bool
 pacemaker_set_attributes(const struct attribute *attributes, size_t nattributes,
     struct moment deadline, struct why *why)
 {
-	/*
-	 * These arrays are static, because a daemon that locks its memory has a
-	 * small stack.
-	 */
-	static struct run updates[RUNS_MAX];
-	static char names[RUNS_MAX][OPTION_MAX], values[RUNS_MAX][OPTION_MAX];
-	static const char *argv[RUNS_MAX][4];
-
 	if (nattributes > RUNS_MAX)
 		return why_fail(why, "%zu node attributes at once are too many",
 		    nattributes);
-	for (size_t i = 0; i < nattributes; i++) {
-		const struct attribute *attribute = &attributes[i];
-
-		/* Use "=", because a value such as -1000 would be parsed as an
-		 * option. */
-		snprintf(names[i], OPTION_MAX, "--name=%s", attribute->name);
-		snprintf(values[i], OPTION_MAX, "--update=%s",
-		    attribute->value != NULL ? attribute->value : "");
-		argv[i][0] = "attrd_updater";
-		argv[i][1] = names[i];
-		argv[i][2] = attribute->value != NULL ? values[i] : "--delete";
-		argv[i][3] = NULL;
-		updates[i].argv = argv[i];
-		updates[i].deadline = deadline;
-	}
-	return run_all(updates, nattributes, why);
-}
-
-struct attribute_command {
-	char node[OPTION_MAX], name[OPTION_MAX], value[OPTION_MAX];
-	const char *argv[6];
-};
-
-static void
-build_attribute_command(struct attribute_command *attribute_command,
-    const struct attribute *attribute, const char *node, bool has_it)
-{
-	snprintf(attribute_command->node, OPTION_MAX, "--node=%.255s", node);
-	snprintf(
-	    attribute_command->name, OPTION_MAX, "--name=%s", attribute->name);
-	snprintf(attribute_command->value, OPTION_MAX, "--update=%s",
-	    has_it ? attribute->value : "");
-	attribute_command->argv[0] = "crm_attribute";
-	attribute_command->argv[1] = "--type=nodes";
-	attribute_command->argv[2] = attribute_command->node;
-	attribute_command->argv[3] = attribute_command->name;
-	attribute_command->argv[4] =
-	    has_it ? attribute_command->value : "--delete";
-	attribute_command->argv[5] = NULL;
+	for (size_t i = 0; i < nattributes; i++)
+		prepare_run(i,
+		    attributes[i].value != NULL
+			? "attrd_updater --name=%s --update=%s"
+			: "attrd_updater --name=%s --delete",
+		    VALUES(attributes[i].name, attributes[i].value), deadline);
+	return run_all(runs, nattributes, why);
 }
 
 /*
@@ -248,24 +254,23 @@ bool
 pacemaker_set_permanent(const struct attribute *attribute, const char *node,
     struct moment deadline, struct why *why)
 {
-	static struct run runs[RUNS_MAX];
-	static struct attribute_command commands[RUNS_MAX];
+	static const char update[] =
+	    "crm_attribute --type=nodes --node=%s --name=%s --update=%s";
+	static const char delete[] =
+	    "crm_attribute --type=nodes --node=%s --name=%s --delete";
 	struct known_nodes known = { .n = 0 };
 	size_t n = 0;
 
 	if (attribute->value != NULL &&
 	    !pacemaker_known_nodes(&known, deadline, why))
 		return false;
-	build_attribute_command(
-	    &commands[n++], attribute, node, attribute->value != NULL);
+	prepare_run(n++, attribute->value != NULL ? update : delete,
+	    VALUES(node, attribute->name, attribute->value), deadline);
 	for (unsigned i = 0; i < known.n && n < RUNS_MAX; i++)
 		if (strcmp(known.nodes[i].name, node) != 0)
-			build_attribute_command(&commands[n++], attribute,
-			    known.nodes[i].name, false);
-	for (size_t i = 0; i < n; i++) {
-		runs[i].argv = commands[i].argv;
-		runs[i].deadline = deadline;
-	}
+			prepare_run(n++, delete,
+			    VALUES(known.nodes[i].name, attribute->name),
+			    deadline);
 	return run_all(runs, n, why);
 }
 
@@ -274,15 +279,11 @@ pacemaker_has_joined(const char *node, struct moment deadline, struct why *why)
 {
 	static const char *const joined[] = { "S_NOT_DC", "S_IDLE",
 		"S_POLICY_ENGINE", "S_TRANSITION_ENGINE" };
-	char option[OPTION_MAX];
-	const char *const argv[] = { "crmadmin", option, NULL };
-	struct run status = { .argv = argv, .deadline = deadline };
 
-	snprintf(option, sizeof(option), "--status=%s", node);
-	if (!run(&status, why))
+	if (!run_tool("crmadmin --status=%s", VALUES(node), deadline, why))
 		return false;
 	for (size_t i = 0; i < sizeof(joined) / sizeof(joined[0]); i++)
-		if (strstr(status.output, joined[i]) != NULL)
+		if (strstr(tool.output, joined[i]) != NULL)
 			return true;
 	return why_fail(
 	    why, "Pacemaker's controller here has not joined the others");
@@ -291,10 +292,7 @@ pacemaker_has_joined(const char *node, struct moment deadline, struct why *why)
 bool
 pacemaker_refresh_attributes(struct moment deadline, struct why *why)
 {
-	const char *const argv[] = { "attrd_updater", "--refresh", NULL };
-	struct run refresh = { .argv = argv, .deadline = deadline };
-
-	return run(&refresh, why);
+	return run_tool("attrd_updater --refresh", NULL, deadline, why);
 }
 
 /* Parses: name="state" host="n1" value="running" */
@@ -323,33 +321,23 @@ bool
 pacemaker_get_attribute(const char *node, const char *name,
     char ret_value[ATTRIBUTE_MAX], struct moment deadline)
 {
-	char name_option[OPTION_MAX], node_option[OPTION_MAX];
-	const char *const argv[] = { "attrd_updater", "--query", name_option,
-		node_option, NULL };
-	struct run query = { .argv = argv, .deadline = deadline };
-
-	snprintf(name_option, sizeof(name_option), "--name=%s", name);
-	snprintf(node_option, sizeof(node_option), "--node=%s", node);
-	return run(&query, NULL) && parse_value(query.output, ret_value);
+	return run_tool("attrd_updater --query --name=%s --node=%s",
+		   VALUES(name, node), deadline, NULL) &&
+	       parse_value(tool.output, ret_value);
 }
 
 bool
 pacemaker_get_property(const char *node, const char *name,
     char ret_value[ATTRIBUTE_MAX], struct moment deadline)
 {
-	char name_option[OPTION_MAX], node_option[OPTION_MAX];
-	const char *const argv[] = { "crm_attribute", "--type=nodes", "--query",
-		"--quiet", "--default=", name_option, node_option, NULL };
-	struct run query = { .argv = argv, .deadline = deadline };
-
-	snprintf(name_option, sizeof(name_option), "--name=%s", name);
-	snprintf(node_option, sizeof(node_option), "--node=%s", node);
-	if (!run(&query, NULL))
+	if (!run_tool(
+		"crm_attribute --type=nodes --query --quiet --default= --name=%s --node=%s",
+		VALUES(name, node), deadline, NULL))
 		return false;
-	query.output[strcspn(query.output, "\n")] = '\0';
-	if (strlen(query.output) >= ATTRIBUTE_MAX)
+	tool.output[strcspn(tool.output, "\n")] = '\0';
+	if (strlen(tool.output) >= ATTRIBUTE_MAX)
 		return false;
-	strcpy(ret_value, query.output);
+	strcpy(ret_value, tool.output);
 	return true;
 }
 
@@ -444,18 +432,12 @@ bool
 pacemaker_report_failure(
     const char *resource, struct moment deadline, struct why *why)
 {
-	char node[NODE_NAME_MAX], resource_option[OPTION_MAX],
-	    node_option[OPTION_MAX];
-	const char *const argv[] = { "crm_resource", "--fail", resource_option,
-		node_option, NULL };
-	struct run fail = { .argv = argv, .deadline = deadline };
+	char node[NODE_NAME_MAX];
 
 	if (!pacemaker_node_name(node, deadline, why))
 		return false;
-	snprintf(resource_option, sizeof(resource_option), "--resource=%s",
-	    resource);
-	snprintf(node_option, sizeof(node_option), "--node=%s", node);
-	return run(&fail, why);
+	return run_tool("crm_resource --fail --resource=%s --node=%s",
+	    VALUES(resource, node), deadline, why);
 }
 
 /*
@@ -483,59 +465,33 @@ bool
 pacemaker_get_meta(const char *resource, const char *name,
     char ret_value[ATTRIBUTE_MAX], struct moment deadline)
 {
-	char resource_option[OPTION_MAX], name_option[OPTION_MAX];
-	const char *const argv[] = { "crm_resource", "--meta", resource_option,
-		name_option, NULL };
-	struct run query = { .argv = argv, .deadline = deadline };
-
-	snprintf(resource_option, sizeof(resource_option), "--resource=%s",
-	    resource);
-	snprintf(name_option, sizeof(name_option), "--get-parameter=%s", name);
-	return run(&query, NULL) &&
-	       next_word(query.output, ret_value, ATTRIBUTE_MAX) != NULL;
-}
-
-/* Runs crm_resource for one resource on one node. option may be NULL. */
-static bool
-run_crm_resource(const char *command, const char *option, const char *resource,
-    const char *node, struct moment deadline, struct why *why)
-{
-	char resource_option[OPTION_MAX], node_option[OPTION_MAX];
-	const char *const argv[] = { "crm_resource", command, resource_option,
-		node_option, option, NULL };
-	struct run tool = { .argv = argv, .deadline = deadline };
-
-	snprintf(resource_option, sizeof(resource_option), "--resource=%s",
-	    resource);
-	snprintf(node_option, sizeof(node_option), "--node=%s", node);
-	return run(&tool, why);
+	return run_tool("crm_resource --meta --resource=%s --get-parameter=%s",
+		   VALUES(resource, name), deadline, NULL) &&
+	       next_word(tool.output, ret_value, ATTRIBUTE_MAX) != NULL;
 }
 
 bool
 pacemaker_refresh_resource(const char *resource, const char *node,
     struct moment deadline, struct why *why)
 {
-	return run_crm_resource(
-	    "--refresh", NULL, resource, node, deadline, why);
+	return run_tool("crm_resource --refresh --resource=%s --node=%s",
+	    VALUES(resource, node), deadline, why);
 }
 
 bool
 pacemaker_clear_failed_start(const char *resource, const char *node,
     struct moment deadline, struct why *why)
 {
-	return run_crm_resource(
-	    "--cleanup", "--operation=start", resource, node, deadline, why);
+	return run_tool(
+	    "crm_resource --cleanup --resource=%s --node=%s --operation=start",
+	    VALUES(resource, node), deadline, why);
 }
 
 bool
 pacemaker_fence(const char *node, struct moment deadline, struct why *why)
 {
-	char node_option[OPTION_MAX];
-	const char *const argv[] = { "stonith_admin", node_option, NULL };
-	struct run fence = { .argv = argv, .deadline = deadline };
-
-	snprintf(node_option, sizeof(node_option), "--reboot=%s", node);
-	return run(&fence, why);
+	return run_tool(
+	    "stonith_admin --reboot=%s", VALUES(node), deadline, why);
 }
 
 /*

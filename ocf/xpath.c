@@ -9,6 +9,9 @@
 
 #include "lib/log.h"
 #include "lib/run.h"
+#include "lib/why.h"
+#include "stdio.h"
+#include "time.h"
 
 #if LIBXML_VERSION >= 21400
 #define LIBRARY "libxml2.so.16"
@@ -25,7 +28,8 @@
 /* clang-format off */
 #define CALLS(X) \
 	X(xmlReadMemory) X(xmlFreeDoc) X(xmlXPathNewContext) \
-	X(xmlXPathFreeContext) X(xmlXPathEval) X(xmlXPathFreeObject)
+	X(xmlXPathFreeContext) X(xmlXPathEval) X(xmlXPathFreeObject) \
+	X(xmlDocGetRootElement)
 /* clang-format on */
 
 /* NOLINTNEXTLINE(bugprone-macro-parentheses) */
@@ -41,8 +45,8 @@ struct xpath_result {
 	xmlXPathObject *object;
 };
 
-struct xpath_document {
-	xmlDoc *tree;
+/* What belongs to a tree; its member _private points to it. */
+struct searches {
 	xmlXPathContext *context;
 	struct xpath_result *results;
 	bool has_failed;
@@ -76,44 +80,51 @@ load_library(void)
 }
 
 static xmlDoc *
-read_tree(const char *text, const char *encoding)
+read_tree(const char *text, size_t n, const char *encoding)
 {
-	return libxml.xmlReadMemory(text, (int)strlen(text), NULL, encoding,
+	return libxml.xmlReadMemory(text, (int)n, NULL, encoding,
 	    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
 }
 
-struct xpath_document *
-xpath_parse(const char *text)
+const struct xpath_element *
+xpath_read(const char *text, size_t n, struct why *why)
 {
-	struct xpath_document *document;
+	struct searches *searches = NULL;
+	xmlDoc *tree = NULL;
 
-	if (strlen(text) >= OUTPUT_MAX || !load_library())
-		return NULL;
-	document = calloc(1, sizeof(*document));
-	if (document == NULL)
-		return NULL;
 	/*
 	 * If the text is not valid UTF-8, parse it as Latin-1: an exit reason
 	 * or a description in another encoding must not make the whole document
 	 * unreadable.
 	 */
-	document->tree = read_tree(text, NULL);
-	if (document->tree == NULL)
-		document->tree = read_tree(text, "ISO-8859-1");
+	if (n < OUTPUT_MAX && load_library() &&
+	    (tree = read_tree(text, n, NULL)) == NULL)
+		tree = read_tree(text, n, "ISO-8859-1");
 	/*
 	 * Reject a document with a DTD, which Pacemaker never prints. Without a
 	 * DTD there are no entities, so each attribute's value is a single text
 	 * node.
 	 */
-	if (document->tree != NULL && document->tree->intSubset == NULL)
-		document->context = libxml.xmlXPathNewContext(document->tree);
-	if (document->context != NULL)
-		return document;
-	(void)xpath_close(document);
+	if (tree != NULL && tree->intSubset == NULL)
+		tree->_private = searches = calloc(1, sizeof(*searches));
+	if (searches != NULL &&
+	    (searches->context = libxml.xmlXPathNewContext(tree)) != NULL)
+		return (const struct xpath_element *)
+		    libxml.xmlDocGetRootElement(tree);
+	free(searches);
+	if (tree != NULL)
+		libxml.xmlFreeDoc(tree);
+	why_set(why, "cibadmin printed invalid XML");
 	return NULL;
 }
 
-struct xpath_document *
+const struct xpath_element *
+xpath_parse(const char *text)
+{
+	return xpath_read(text, strlen(text), NULL);
+}
+
+const struct xpath_element *
 xpath_run(const char *const *argv, struct moment deadline)
 {
 	struct run tool = { .argv = argv,
@@ -121,87 +132,93 @@ xpath_run(const char *const *argv, struct moment deadline)
 		.drops_stderr = true,
 		.buffer = malloc(OUTPUT_MAX),
 		.buffer_size = OUTPUT_MAX };
-	struct xpath_document *document = NULL;
+	const struct xpath_element *root = NULL;
 
 	if (tool.buffer != NULL && run(&tool, NULL))
-		document = xpath_parse(tool.buffer);
+		root = xpath_parse(tool.buffer);
 	free(tool.buffer);
-	return document;
+	return root;
 }
 
 bool
-xpath_close(struct xpath_document *document)
+xpath_close(const struct xpath_element *root)
 {
+	xmlDoc *tree = root != NULL ? ((const xmlNode *)root)->doc : NULL;
+	struct searches *searches;
 	bool ok;
 
-	if (document == NULL)
+	if (tree == NULL)
 		return false;
-	ok = !document->has_failed;
-	while (document->results != NULL) {
-		struct xpath_result *result = document->results;
+	searches = tree->_private;
+	ok = !searches->has_failed;
+	while (searches->results != NULL) {
+		struct xpath_result *result = searches->results;
 
-		document->results = result->next;
+		searches->results = result->next;
 		libxml.xmlXPathFreeObject(result->object);
 		free(result);
 	}
-	if (document->context != NULL)
-		libxml.xmlXPathFreeContext(document->context);
-	libxml.xmlFreeDoc(document->tree);
-	free(document);
+	libxml.xmlXPathFreeContext(searches->context);
+	libxml.xmlFreeDoc(tree);
+	free(searches);
 	return ok;
 }
 
-/* Returns NULL on failure. The document owns the result. */
-static const xmlXPathObject *
-evaluate(struct xpath_document *document, const struct xpath_element *from,
-    const char *path)
+struct xpath_list
+xpath_find(const struct xpath_element *from, const char *path)
 {
-	struct xpath_result *result = malloc(sizeof(*result));
+	const xmlXPathObject *found = NULL;
+	struct xpath_result *result;
+	struct searches *searches;
 
-	if (result == NULL)
-		return NULL;
-	document->context->node =
-	    from != NULL ? (xmlNode *)from : (xmlNode *)document->tree;
-	result->object =
-	    libxml.xmlXPathEval((const xmlChar *)path, document->context);
-	result->next = document->results;
-	document->results = result;
-	return result->object;
+	if (from == NULL)
+		return (struct xpath_list){ 0 };
+	searches = ((const xmlNode *)from)->doc->_private;
+	searches->context->node = (xmlNode *)from;
+	if ((result = malloc(sizeof(*result))) != NULL) {
+		found = result->object = libxml.xmlXPathEval(
+		    (const xmlChar *)path, searches->context);
+		result->next = searches->results;
+		searches->results = result;
+	}
+	if (found == NULL || found->type != XPATH_NODESET)
+		searches->has_failed = true;
+	else if (found->nodesetval != NULL)
+		return (struct xpath_list){ (unsigned)found->nodesetval->nodeNr,
+			(const struct xpath_element *const *)
+			    found->nodesetval->nodeTab };
+	return (struct xpath_list){ 0 };
 }
 
-struct xpath_list
-xpath_find(struct xpath_document *document, const struct xpath_element *from,
-    const char *path)
+const struct xpath_element *
+xpath_next(struct xpath_list *list)
 {
-	const struct xpath_list none = { 0, NULL };
-	const xmlXPathObject *found;
+	if (list->n == 0)
+		return NULL;
+	list->n--;
+	return *list->elements++;
+}
 
-	if (document == NULL)
-		return none;
-	found = evaluate(document, from, path);
-	if (found == NULL || found->type != XPATH_NODESET) {
-		document->has_failed = true;
-		return none;
-	}
-	if (found->nodesetval == NULL)
-		return none;
-	return (struct xpath_list){
-		(unsigned)found->nodesetval->nodeNr,
-		(const struct xpath_element *const *)found->nodesetval->nodeTab
-	};
+const struct xpath_element *
+xpath_first(const struct xpath_element *from, const char *path)
+{
+	struct xpath_list found = xpath_find(from, path);
+
+	return xpath_next(&found);
 }
 
 bool
-xpath_exists(struct xpath_document *document, const struct xpath_element *from,
-    const char *path)
+xpath_exists(const struct xpath_element *from, const char *path)
 {
-	return xpath_find(document, from, path).n > 0;
+	return xpath_find(from, path).n > 0;
 }
 
 const char *
 xpath_attribute(const struct xpath_element *element, const char *name)
 {
-	for (const xmlAttr *attribute = ((const xmlNode *)element)->properties;
+	for (const xmlAttr *attribute =
+		 element != NULL ? ((const xmlNode *)element)->properties
+				 : NULL;
 	     attribute != NULL; attribute = attribute->next)
 		if (strcmp((const char *)attribute->name, name) == 0 &&
 		    attribute->children != NULL &&
@@ -222,4 +239,46 @@ xpath_copy(const struct xpath_element *element, const char *name,
 		return false;
 	memcpy(ret_value, value, n + 1);
 	return true;
+}
+
+bool
+xpath_has(
+    const struct xpath_element *element, const char *name, const char *value)
+{
+	return strcmp(xpath_attribute(element, name), value) == 0;
+}
+
+const char *
+xpath_pair(const struct xpath_element *of, const char *set, const char *name,
+    const char *fallback)
+{
+	char path[64];
+
+	snprintf(path, sizeof(path), "%s/nvpair", set);
+	XPATH_EACH (pair, of, path)
+		if (xpath_has(pair, "name", name))
+			return xpath_attribute(pair, "value");
+	return fallback;
+}
+
+int64_t
+xpath_time_s(const char *text, bool is_local)
+{
+	struct tm when = { .tm_isdst = -1 };
+	const char *rest = strptime(text, "%Y-%m-%d", &when);
+	int hours = 0, minutes = 0;
+
+	if (rest != NULL)
+		rest = strptime(rest + (*rest == 'T'), "%H:%M:%S", &when);
+	if (rest == NULL)
+		return 0;
+	rest += strspn(rest, ".0123456789 ");
+	if (*rest == '\0' && is_local)
+		return mktime(&when);
+	if (*rest != '+' && *rest != '-')
+		return *rest == 'Z' || !is_local ? timegm(&when) : 0;
+	if (sscanf(rest + 1, "%2d:%2d", &hours, &minutes) != 2)
+		(void)sscanf(rest + 1, "%2d%2d", &hours, &minutes);
+	return timegm(&when) -
+	       (*rest == '-' ? -1 : 1) * (hours * 3600 + minutes * 60);
 }

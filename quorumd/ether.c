@@ -97,7 +97,7 @@ link_of(const struct ether *ether)
 		.hardware = ARPHRD_ETHER,
 		.nmac = ETHER_MAC };
 
-	TEXT_COPY(link.name, ether->name);
+	memcpy(link.name, ether->name, sizeof(link.name) - 1);
 	memcpy(link.mac, ether->mac, ETHER_MAC);
 	return link;
 }

@@ -9,6 +9,7 @@
 
 #include "agents/fence_gaussha/options.h"
 #include "lib/log.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "protocol/client.h"
 
@@ -32,12 +33,6 @@ static const char *
 target_of(const struct options *options)
 {
 	return options->plug[0] != '\0' ? options->plug : options->nodename;
-}
-
-static bool
-is_gate(const struct options *options)
-{
-	return strcmp(options->mode, "gate") == 0;
 }
 
 static enum request_fence_action
@@ -83,8 +78,9 @@ print_wait_reason(const struct options *options, const struct why *why)
 static enum task_status
 task_fence(const struct options *options, struct why *why)
 {
-	struct request request = { .kind = is_gate(options) ? REQUEST_FENCE_GATE
-							    : REQUEST_FENCE,
+	struct request request = { .kind = strcmp(options->mode, "gate") == 0
+					       ? REQUEST_FENCE_GATE
+					       : REQUEST_FENCE,
 		.fence = { target_of(options), action_of(options) } };
 	struct moment deadline;
 	struct answer answer = { .kind = ANSWER_WAITING };
@@ -140,45 +136,39 @@ task_monitor(struct why *why)
 	return TASK_FAILED;
 }
 
-/*
- * Splits the next line of the keeper's node list, "NAME,ID,STATE", into its
- * fields. Returns the rest of the text, or NULL if no valid line is left.
- */
-static char *
-split_node_row(char *at, char **ret_name, char **ret_id, char **ret_state)
-{
-	char *end = at == NULL ? NULL : strchr(at, '\n');
+/* A line of the keeper's node list: "NAME,ID,STATE". */
+struct node_row {
+	const char *name, *id;
+	bool is_on;
+};
 
-	if (end == NULL)
-		return NULL;
-	*end = '\0';
-	*ret_name = at;
-	*ret_id = strchr(at, ',');
-	if (*ret_id == NULL)
-		return NULL;
-	*(*ret_id)++ = '\0';
-	*ret_state = strchr(*ret_id, ',');
-	if (*ret_state == NULL)
-		return NULL;
-	*(*ret_state)++ = '\0';
-	return end + 1;
+/* Splits the next line at *at. Returns false if no valid line is left. */
+static bool
+next_row(char **at, struct node_row *ret_row)
+{
+	char *line = strsep(at, "\n");
+
+	ret_row->name = strsep(&line, ",");
+	ret_row->id = strsep(&line, ",");
+	ret_row->is_on = line != NULL && strcmp(line, "on") == 0;
+	return *at != NULL && line != NULL;
 }
 
 /* Checks whether the node's keeper is connected to the others. */
 static enum task_status
 task_status(const struct options *options, struct why *why)
 {
-	char *at = answer_text, *name, *id, *state;
+	char *at = answer_text;
+	struct node_row row;
 
 	if (target_of(options)[0] == '\0')
 		return task_monitor(why);
 	if (!read_list(why))
 		return TASK_FAILED;
-	while ((at = split_node_row(at, &name, &id, &state)) != NULL)
-		if (strcmp(name, target_of(options)) == 0) {
-			printf("Status: %s\n",
-			    strcmp(state, "on") == 0 ? "ON" : "OFF");
-			return strcmp(state, "on") == 0 ? TASK_DONE : TASK_OFF;
+	while (next_row(&at, &row))
+		if (strcmp(row.name, target_of(options)) == 0) {
+			printf("Status: %s\n", row.is_on ? "ON" : "OFF");
+			return row.is_on ? TASK_DONE : TASK_OFF;
 		}
 	why_set(why, "corosync.conf has no node %s", target_of(options));
 	return TASK_FAILED;
@@ -189,89 +179,28 @@ task_status(const struct options *options, struct why *why)
  * in ",ON" or ",OFF".
  */
 static enum task_status
-task_list(const struct options *options, int with_status, struct why *why)
+task_list(const struct options *options, bool with_status, struct why *why)
 {
 	const char *comma = options->separator;
-	char *at = answer_text, *name, *id, *state;
+	char *at = answer_text;
+	struct node_row row;
 
 	if (!read_list(why))
 		return TASK_FAILED;
-	while ((at = split_node_row(at, &name, &id, &state)) != NULL)
+	while (next_row(&at, &row))
 		if (with_status)
-			printf("%s%s%s%s%s\n", name, comma, id, comma,
-			    strcmp(state, "on") == 0 ? "ON" : "OFF");
+			printf("%s%s%s%s%s\n", row.name, comma, row.id, comma,
+			    row.is_on ? "ON" : "OFF");
 		else
-			printf("%s%s%s\n", name, comma, id);
+			printf("%s%s%s\n", row.name, comma, row.id);
 	return TASK_DONE;
-}
-
-static enum task_status
-print_metadata(const struct options *options, struct why *why)
-{
-	(void)options;
-	(void)why;
-	options_print_metadata(stdout);
-	return TASK_DONE;
-}
-
-/* For the action "on": no node was powered off, so there is nothing to switch
- * on. */
-static enum task_status
-do_nothing(const struct options *options, struct why *why)
-{
-	(void)options;
-	(void)why;
-	return TASK_DONE;
-}
-
-static enum task_status
-monitor(const struct options *options, struct why *why)
-{
-	(void)options;
-	return task_monitor(why);
-}
-
-static enum task_status
-list_nodes(const struct options *options, struct why *why)
-{
-	return task_list(options, 0, why);
-}
-
-static enum task_status
-list_status(const struct options *options, struct why *why)
-{
-	return task_list(options, 1, why);
-}
-
-static const struct {
-	const char *name;
-	enum task_status (*run)(const struct options *options, struct why *why);
-} actions[] = {
-	{ "off", task_fence },
-	{ "reboot", task_fence },
-	{ "on", do_nothing },
-	{ "status", task_status },
-	{ "monitor", monitor },
-	{ "list", list_nodes },
-	{ "list-status", list_status },
-	{ "metadata", print_metadata },
-	{ "manpage", print_metadata },
-	{ "validate-all", do_nothing },
-};
-
-static enum task_status
-run_action(const struct options *options, struct why *why)
-{
-	for (size_t i = 0; i < sizeof(actions) / sizeof(actions[0]); i++)
-		if (strcmp(actions[i].name, options->action) == 0)
-			return actions[i].run(options, why);
-	return TASK_FAILED;
 }
 
 static enum task_status
 run_agent(int argc, char **argv, struct why *why)
 {
 	static struct options options;
+	const char *action = options.action;
 
 	if (!options_read(argc, argv, stdin, &options, why) ||
 	    !options_check(&options, why))
@@ -284,7 +213,18 @@ run_agent(int argc, char **argv, struct why *why)
 		printf("fence_gaussha %s\n", GAUSSHA_VERSION);
 		return TASK_DONE;
 	}
-	return run_action(&options, why);
+	if (text_has_word("off reboot", action))
+		return task_fence(&options, why);
+	if (strcmp(action, "status") == 0)
+		return task_status(&options, why);
+	if (strcmp(action, "monitor") == 0)
+		return task_monitor(why);
+	if (text_has_word("list list-status", action))
+		return task_list(&options, strcmp(action, "list") != 0, why);
+	if (text_has_word("metadata manpage", action))
+		options_print_metadata(stdout);
+	/* "validate-all" is done. For "on", no node was powered off. */
+	return TASK_DONE;
 }
 
 int

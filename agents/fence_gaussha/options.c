@@ -144,15 +144,6 @@ find_name(const char *name, size_t n)
 	return NULL;
 }
 
-/* Converts a flag's value on stdin, such as "yes" or "0", to "1" or "". */
-static const char *
-truth_of(const char *value)
-{
-	if (value[0] == '\0' || text_has_word_any_case("0 no false off", value))
-		return "";
-	return "1";
-}
-
 static bool
 parse_line(struct options *options, char *line, struct why *why)
 {
@@ -169,8 +160,12 @@ parse_line(struct options *options, char *line, struct why *why)
 	row = find_name(start, (size_t)(equals - start));
 	if (row == NULL)
 		return true;
-	return set_option(options, row,
-	    row->kind == OPTION_FLAG ? truth_of(equals + 1) : equals + 1, why);
+	if (row->kind == OPTION_FLAG &&
+	    (equals[1] == '\0' ||
+		text_has_word_any_case("0 no false off", equals + 1)))
+		return set_option(options, row, "", why);
+	return set_option(
+	    options, row, row->kind == OPTION_FLAG ? "1" : equals + 1, why);
 }
 
 static bool
@@ -276,53 +271,34 @@ options_check(const struct options *options, struct why *why)
 	return true;
 }
 
-static const char *
-type_of(enum option_kind kind)
-{
-	switch (kind) {
-	case OPTION_TEXT:
-		return "string";
-	case OPTION_CHOICE:
-		return "select";
-	case OPTION_SECONDS:
-		return "second";
-	case OPTION_FLAG:
-		return "boolean";
-	}
-	return "string";
-}
-
-static void
-print_choices(const char *choices, FILE *out)
-{
-	while (*choices != '\0') {
-		int n = (int)strcspn(choices, " ");
-
-		fprintf(out, "\t\t\t<option value=\"%.*s\"/>\n", n, choices);
-		choices += n + (choices[n] == ' ');
-	}
-}
-
 /* Prints the type of an option's value. The action is declared as a string
  * although it has fixed choices, because other fence agents do so and pcs
  * expects that. */
 static void
 print_content(const struct option_row *row, FILE *out)
 {
-	bool has_choices =
-	    row->kind == OPTION_CHOICE && strcmp(row->name, "action") != 0;
+	static const char *const types[] = { [OPTION_TEXT] = "string",
+		[OPTION_CHOICE] = "select",
+		[OPTION_SECONDS] = "second",
+		[OPTION_FLAG] = "boolean" };
+	enum option_kind kind =
+	    strcmp(row->name, "action") == 0 ? OPTION_TEXT : row->kind;
 
-	fprintf(out, "\t\t<content type=\"%s\"",
-	    has_choices || row->kind != OPTION_CHOICE ? type_of(row->kind)
-						      : "string");
+	fprintf(out, "\t\t<content type=\"%s\"", types[kind]);
 	if (row->fallback != NULL)
 		fprintf(out, " default=\"%s\"", row->fallback);
-	if (!has_choices) {
+	if (kind != OPTION_CHOICE) {
 		fputs("/>\n", out);
 		return;
 	}
 	fputs(">\n", out);
-	print_choices(row->choices, out);
+	for (const char *at = row->choices; *at != '\0';
+	     at += strspn(at, " ")) {
+		int n = (int)strcspn(at, " ");
+
+		fprintf(out, "\t\t\t<option value=\"%.*s\"/>\n", n, at);
+		at += n;
+	}
 	fputs("\t\t</content>\n", out);
 }
 
@@ -339,16 +315,6 @@ print_row(const struct option_row *row, FILE *out)
 	fprintf(out,
 	    "\t\t<shortdesc lang=\"en\">%s</shortdesc>\n\t</parameter>\n",
 	    row->brief);
-}
-
-/*
- * Returns false for the option "nodename", which Pacemaker passes and which is
- * not a parameter of the fence device.
- */
-static bool
-is_shown(const struct option_row *row)
-{
-	return strcmp(row->name, "nodename") != 0;
 }
 
 void
@@ -369,7 +335,8 @@ options_print_metadata(FILE *out)
 	      "<parameters>\n",
 	    out);
 	for (size_t i = 0; i < OPTIONS_COUNT; i++)
-		if (is_shown(&options_rows[i]))
+		/* Pacemaker passes "nodename"; it is no parameter. */
+		if (strcmp(options_rows[i].name, "nodename") != 0)
 			print_row(&options_rows[i], out);
 	fputs("</parameters>\n<actions>\n"
 	      "\t<action name=\"on\" automatic=\"0\"/>\n"

@@ -38,97 +38,82 @@ parse_count(const char *text, unsigned *ret_count)
 	return true;
 }
 
-static void
-parse_helper(const char *text, struct saved_state_file *file)
-{
-	int pid;
-	uint64_t begun;
+enum line_kind { COUNT, FLAG, STEP, TEXT, ROLE, HELPER };
 
-	if (sscanf(text, "%d %" SCNu64, &pid, &begun) != 2 || pid <= 1)
-		return;
-	file->helper = pid;
-	file->helper_begun = begun;
-}
+/* When a line is written: always, or only under these conditions. */
+enum { ALWAYS = 0, IF_SET = 1, IF_REPAIRING = 2 };
+
+#define AT(member)                                                             \
+	offsetof(struct memory, member), sizeof(((struct memory *)NULL)->member)
+
+/* The lines of the file, each "KEY VALUE". */
+static const struct state_line {
+	const char *key;
+	enum line_kind kind;
+	unsigned when;
+	size_t offset, size;
+} lines[] = {
+	{ "slow", COUNT, ALWAYS, AT(slow) },
+	{ "builds", COUNT, ALWAYS, AT(builds) },
+	{ "rebuilding", FLAG, ALWAYS, AT(rebuilding) },
+	{ "score_withdrawn", FLAG, ALWAYS, AT(score_withdrawn) },
+	{ "keeper_late", FLAG, ALWAYS, AT(keeper_late) },
+	{ "role", ROLE, ALWAYS, AT(last_role) },
+	{ "helper", HELPER, ALWAYS, 0, 0 },
+	{ "hangs", COUNT, ALWAYS, AT(hangs) },
+	{ "misplaced", COUNT, ALWAYS, AT(misplaced) },
+	{ "restarts", COUNT, ALWAYS, AT(restarts) },
+	{ "restarts_begun_s", COUNT, ALWAYS, AT(restarts_begun_s) },
+	{ "launched_s", COUNT, ALWAYS, AT(launched_s) },
+	{ "launched_before_s", COUNT, ALWAYS, AT(launched_before_s) },
+	{ "built_s", COUNT, ALWAYS, AT(built_s) },
+	{ "zone_read_s", COUNT, ALWAYS, AT(zone_read_s) },
+	{ "told", COUNT, ALWAYS, AT(reason_hash) },
+	{ "zone", TEXT, ALWAYS, AT(zone) },
+	{ "built_term", COUNT, IF_SET, AT(built_term) },
+	{ "held", COUNT, IF_SET, AT(held) },
+	{ "built_data", COUNT, IF_SET, AT(built_data) },
+	{ "start_deferred", FLAG, IF_SET, AT(start_deferred) },
+	{ "repair", STEP, IF_REPAIRING, AT(repair) },
+	{ "repair_s", COUNT, IF_REPAIRING, AT(repair_s) },
+	{ "crashed_s", COUNT, IF_REPAIRING, AT(crashed_s) },
+	{ "copied_kb", COUNT, IF_REPAIRING, AT(copied_kb) },
+	{ "built_leader", COUNT, IF_REPAIRING, AT(built_leader) },
+	{ "damaged", FLAG, IF_REPAIRING, AT(is_damaged) },
+	{ "ordered", FLAG, IF_REPAIRING, AT(is_ordered) },
+	{ "repair_error", TEXT, IF_REPAIRING, AT(repair_error) },
+	{ "copy_error", TEXT, IF_REPAIRING | IF_SET, AT(copy_error) },
+};
+
+#define NLINES (sizeof(lines) / sizeof(lines[0]))
 
 static void
-parse_repair_line(const char *key, const char *value, struct memory *memory)
+parse_value(const struct state_line *line, const char *value,
+    struct saved_state_file *file)
 {
+	void *member = (char *)&file->memory + line->offset;
 	unsigned number;
+	uint64_t begun;
+	int pid;
 
-	if (strcmp(key, "repair_error") == 0)
-		TEXT_COPY(memory->repair_error, value);
-	if (strcmp(key, "copy_error") == 0)
-		TEXT_COPY(memory->copy_error, value);
-	if (!parse_count(value, &number))
-		return;
-	if (strcmp(key, "repair") == 0 && number <= REPAIR_COPYING)
-		memory->repair = (enum repair_step)number;
-	else if (strcmp(key, "repair_s") == 0)
-		memory->repair_s = number;
-	else if (strcmp(key, "copied_kb") == 0)
-		memory->copied_kb = number;
-	else if (strcmp(key, "builds") == 0)
-		memory->builds = number;
-	else if (strcmp(key, "built_s") == 0)
-		memory->built_s = number;
-	else if (strcmp(key, "built_term") == 0)
-		memory->built_term = number;
-	else if (strcmp(key, "built_leader") == 0)
-		memory->built_leader = number;
-	else if (strcmp(key, "crashed_s") == 0)
-		memory->crashed_s = number;
-	else if (strcmp(key, "built_data") == 0)
-		memory->built_data = number;
-	else if (strcmp(key, "held") == 0)
-		memory->held = number;
-	else if (strcmp(key, "damaged") == 0)
-		memory->is_damaged = number == 1;
-	else if (strcmp(key, "ordered") == 0)
-		memory->is_ordered = number == 1;
-}
-
-static void
-parse_line(const char *key, const char *value, struct saved_state_file *file)
-{
-	unsigned flag = 0;
-
-	if (strcmp(key, "slow") == 0)
-		(void)parse_count(value, &file->memory.slow);
-	else if (strcmp(key, "hangs") == 0)
-		(void)parse_count(value, &file->memory.hangs);
-	else if (strcmp(key, "misplaced") == 0)
-		(void)parse_count(value, &file->memory.misplaced);
-	else if (strcmp(key, "told") == 0)
-		(void)parse_count(value, &file->memory.reason_hash);
-	else if (strcmp(key, "restarts") == 0)
-		(void)parse_count(value, &file->memory.restarts);
-	else if (strcmp(key, "restarts_begun_s") == 0)
-		(void)parse_count(value, &file->memory.restarts_begun_s);
-	else if (strcmp(key, "launched_s") == 0)
-		(void)parse_count(value, &file->memory.launched_s);
-	else if (strcmp(key, "launched_before_s") == 0)
-		(void)parse_count(value, &file->memory.launched_before_s);
-	else if (strcmp(key, "rebuilding") == 0 && parse_count(value, &flag))
-		file->memory.rebuilding = flag == 1;
-	else if (strcmp(key, "score_withdrawn") == 0 &&
-		 parse_count(value, &flag))
-		file->memory.score_withdrawn = flag == 1;
-	else if (strcmp(key, "keeper_late") == 0 && parse_count(value, &flag))
-		file->memory.keeper_late = flag == 1;
-	else if (strcmp(key, "start_deferred") == 0 &&
-		 parse_count(value, &flag))
-		file->memory.start_deferred = flag == 1;
-	else if (strcmp(key, "role") == 0)
+	if (line->kind == TEXT) {
+		snprintf(member, line->size, "%s", value);
+	} else if (line->kind == ROLE) {
 		file->memory.last_role = db_role_parse(value);
-	else if (strcmp(key, "zone") == 0)
-		snprintf(file->memory.zone, sizeof(file->memory.zone), "%.*s",
-		    (int)sizeof(file->memory.zone) - 1, value);
-	else if (strcmp(key, "zone_read_s") == 0)
-		(void)parse_count(value, &file->memory.zone_read_s);
-	else if (strcmp(key, "helper") == 0)
-		parse_helper(value, file);
-	else
-		parse_repair_line(key, value, &file->memory);
+	} else if (line->kind == HELPER) {
+		if (sscanf(value, "%d %" SCNu64, &pid, &begun) != 2 || pid <= 1)
+			return;
+		file->helper = pid;
+		file->helper_begun = begun;
+	} else if (!parse_count(value, &number)) {
+		return;
+	} else if (line->kind == FLAG) {
+		*(bool *)member = number == 1;
+	} else if (line->kind == COUNT) {
+		*(unsigned *)member = number;
+	} else if (number <= REPAIR_COPYING) {
+		file->memory.repair = (enum repair_step)number;
+	}
 }
 
 void
@@ -142,57 +127,50 @@ saved_state_parse(char *text, struct saved_state_file *file)
 		if (value == NULL)
 			continue;
 		*value++ = '\0';
-		parse_line(line, value, file);
+		for (size_t i = 0; i < NLINES; i++)
+			if (strcmp(lines[i].key, line) == 0)
+				parse_value(&lines[i], value, file);
 	}
 }
 
 static void
-format_repair(const struct memory *memory, char *buf, size_t size)
+format_value(const struct state_line *line, const struct saved_state_file *file,
+    char *value, size_t size)
 {
-	snprintf(buf, size,
-	    "repair %d\nrepair_s %u\ncrashed_s %u\ncopied_kb %u\nbuilt_leader %u\ndamaged %d\nordered %d\nrepair_error %.*s\n",
-	    (int)memory->repair, memory->repair_s, memory->crashed_s,
-	    memory->copied_kb, memory->built_leader, memory->is_damaged,
-	    memory->is_ordered, (int)strcspn(memory->repair_error, "\n"),
-	    memory->repair_error);
-	if (memory->copy_error[0] != '\0')
-		text_append(buf, size, "copy_error %.*s\n",
-		    (int)strcspn(memory->copy_error, "\n"), memory->copy_error);
+	const void *member = (const char *)&file->memory + line->offset;
+
+	if (line->kind == TEXT)
+		snprintf(value, size, "%.*s", (int)strcspn(member, "\n"),
+		    (const char *)member);
+	else if (line->kind == ROLE)
+		snprintf(
+		    value, size, "%s", db_role_text(file->memory.last_role));
+	else if (line->kind == HELPER)
+		snprintf(value, size, "%d %" PRIu64, (int)file->helper,
+		    file->helper_begun);
+	else
+		snprintf(value, size, "%u",
+		    line->kind == FLAG ? *(const bool *)member
+				       : *(const unsigned *)member);
 }
 
 int
 saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 {
-	char term[sizeof("built_term 4294967295\n")] = "";
-	char data[sizeof("built_data 4294967295\n")] = "";
-	char held[sizeof("held 4294967295\n")] = "";
-	char repair[TEXT_MAX / 2] = "";
+	bool is_repairing =
+	    file->memory.repair != REPAIR_IDLE || file->memory.crashed_s != 0;
+	char value[TEXT_MAX / 2];
 
-	if (file->memory.repair != REPAIR_IDLE || file->memory.crashed_s != 0)
-		format_repair(&file->memory, repair, sizeof(repair));
-	if (file->memory.built_data != 0)
-		snprintf(data, sizeof(data), "built_data %u\n",
-		    file->memory.built_data);
-	if (file->memory.held != 0)
-		snprintf(held, sizeof(held), "held %u\n", file->memory.held);
-	if (file->memory.built_term != 0)
-		snprintf(term, sizeof(term), "built_term %u\n",
-		    file->memory.built_term);
-	return snprintf(buf, size,
-	    "slow %u\nbuilds %u\nrebuilding %d\nscore_withdrawn %d\n"
-	    "keeper_late %d\nrole %s\nhelper %d %" PRIu64 "\n"
-	    "hangs %u\nmisplaced %u\nrestarts %u\nrestarts_begun_s %u\n"
-	    "launched_s %u\nlaunched_before_s %u\nbuilt_s %u\nzone_read_s %u\n"
-	    "told %u\nzone %s\n%s%s%s%s%s",
-	    file->memory.slow, file->memory.builds, file->memory.rebuilding,
-	    file->memory.score_withdrawn, file->memory.keeper_late,
-	    db_role_text(file->memory.last_role), (int)file->helper,
-	    file->helper_begun, file->memory.hangs, file->memory.misplaced,
-	    file->memory.restarts, file->memory.restarts_begun_s,
-	    file->memory.launched_s, file->memory.launched_before_s,
-	    file->memory.built_s, file->memory.zone_read_s,
-	    file->memory.reason_hash, file->memory.zone, term, held, data,
-	    file->memory.start_deferred ? "start_deferred 1\n" : "", repair);
+	buf[0] = '\0';
+	for (const struct state_line *line = lines; line < lines + NLINES;
+	     line++) {
+		format_value(line, file, value, sizeof(value));
+		if ((!(line->when & IF_REPAIRING) || is_repairing) &&
+		    (!(line->when & IF_SET) ||
+			strcmp(value, line->kind == TEXT ? "" : "0") != 0))
+			text_append(buf, size, "%s %s\n", line->key, value);
+	}
+	return (int)strlen(buf);
 }
 
 bool
@@ -232,8 +210,6 @@ saved_state_close(struct saved_state_file *file)
 	if (file->fd < 0)
 		return;
 	n = saved_state_format(file, text, sizeof(text));
-	if (n >= (int)sizeof(text))
-		n = sizeof(text) - 1;
 	if (!has_content(file->fd, text, n) &&
 	    (pwrite(file->fd, text, (size_t)n, 0) != n ||
 		ftruncate(file->fd, n) != 0))

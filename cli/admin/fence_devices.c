@@ -7,9 +7,10 @@
 #include <unistd.h>
 
 #include "cli/cluster/cib.h"
-#include "cli/cluster/xml.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
+#include "ocf/xpath.h"
 
 #define SET "instance_attributes"
 
@@ -19,19 +20,16 @@
  * cibsecret stores a value elsewhere or because they do not fit.
  */
 static bool
-add_parameters(const xmlNode *set, struct fence_device *device)
+add_parameters(
+    const struct xpath_element *primitive, struct fence_device *device)
 {
 	size_t n = strlen(device->input);
 
-	for (const xmlNode *pair = set->children; pair != NULL;
-	     pair = pair->next) {
-		char name[64], value[1024];
+	XPATH_EACH (pair, primitive, SET "/nvpair") {
+		const char *name = xpath_attribute(pair, "name");
+		const char *value = xpath_attribute(pair, "value");
 		int wanted;
 
-		if (!xml_is(pair, "nvpair"))
-			continue;
-		xml_copy(pair, "name", name, sizeof(name));
-		xml_copy(pair, "value", value, sizeof(value));
 		if (strncmp(name, "pcmk_", 5) == 0 ||
 		    strcmp(name, "action") == 0)
 			continue;
@@ -48,54 +46,37 @@ add_parameters(const xmlNode *set, struct fence_device *device)
 }
 
 static void
-add_device(const xmlNode *primitive, struct fence_devices *devices)
+add_device(const struct xpath_element *primitive, struct fence_devices *devices)
 {
 	struct fence_device *device = &devices->device[devices->n];
 
 	if (devices->n == FENCE_DEVICES_MAX)
 		return;
 	memset(device, 0, sizeof(*device));
-	xml_copy(primitive, "id", device->name, sizeof(device->name));
-	xml_copy(primitive, "type", device->agent, sizeof(device->agent));
+	TEXT_COPY(device->name, xpath_attribute(primitive, "id"));
+	TEXT_COPY(device->agent, xpath_attribute(primitive, "type"));
 	if (strncmp(device->agent, "fence_", 6) != 0 ||
 	    strchr(device->agent, '/') != NULL)
 		return;
-	if (!xml_find_pair(primitive, SET, "pcmk_host_map", device->hosts,
-		sizeof(device->hosts)))
-		(void)xml_find_pair(primitive, SET, "pcmk_host_list",
-		    device->hosts, sizeof(device->hosts));
-	(void)xml_find_pair(primitive, SET, "pcmk_host_argument",
-	    device->argument, sizeof(device->argument));
-	for (const xmlNode *set = primitive->children; set != NULL;
-	     set = set->next)
-		if (xml_is(set, SET) && !add_parameters(set, device))
-			return;
-	devices->n++;
-}
-
-/* Adds all fence devices, including those in a group or a clone. */
-static void
-add_all(const xmlNode *of, struct fence_devices *devices)
-{
-	for (const xmlNode *one = of->children; one != NULL; one = one->next)
-		if (!xml_is(one, "primitive"))
-			add_all(one, devices);
-		else if (xml_has(one, "class", "stonith"))
-			add_device(one, devices);
+	TEXT_COPY(device->hosts,
+	    xpath_pair(primitive, SET, "pcmk_host_map",
+		xpath_pair(primitive, SET, "pcmk_host_list", "")));
+	TEXT_COPY(device->argument,
+	    xpath_pair(primitive, SET, "pcmk_host_argument", ""));
+	if (add_parameters(primitive, device))
+		devices->n++;
 }
 
 bool
 fence_devices_read(const char *xml, size_t n, struct fence_devices *ret_devices,
     struct why *why)
 {
-	xmlDoc *document = xml_read(xml, n, why);
+	const struct xpath_element *document = xpath_read(xml, n, why);
 
 	memset(ret_devices, 0, sizeof(*ret_devices));
-	if (document == NULL)
-		return false;
-	add_all(xmlDocGetRootElement(document), ret_devices);
-	xmlFreeDoc(document);
-	return true;
+	XPATH_EACH (primitive, document, "//primitive[@class='stonith']")
+		add_device(primitive, ret_devices);
+	return xpath_close(document);
 }
 
 /* Finds the device's name for a node: "3" in the map "n1:3", "n1" in the list

@@ -6,25 +6,26 @@
 #include <string.h>
 
 #include "cli/cluster/cib.h"
-#include "cli/cluster/xml.h"
 #include "cli/tool.h"
 #include "lib/run.h"
+#include "lib/text.h"
+#include "ocf/xpath.h"
 
 #define PREFIX_LENGTH (sizeof(FINDING_ACCEPTED_PREFIX) - 1)
 
 static void
-add_pair(const xmlNode *pair, struct acceptances *acceptances)
+add_pair(const struct xpath_element *pair, struct acceptances *acceptances)
 {
 	struct acceptance *one = &acceptances->list[acceptances->n];
 	char name[PREFIX_LENGTH + FINDING_ID_MAX];
 
-	if (!xml_is(pair, "nvpair") || acceptances->n == ACCEPTANCES_MAX)
+	if (acceptances->n == ACCEPTANCES_MAX)
 		return;
-	xml_copy(pair, "name", name, sizeof(name));
+	TEXT_COPY(name, xpath_attribute(pair, "name"));
 	if (strncmp(name, FINDING_ACCEPTED_PREFIX, PREFIX_LENGTH) != 0)
 		return;
 	strcpy(one->id, name + PREFIX_LENGTH);
-	xml_copy(pair, "value", one->origin, sizeof(one->origin));
+	TEXT_COPY(one->origin, xpath_attribute(pair, "value"));
 	/* Skip an empty property, which the keeper also treats as not set. */
 	if (one->origin[0] != '\0')
 		acceptances->n++;
@@ -34,20 +35,12 @@ bool
 acceptances_parse(const char *xml, size_t n,
     struct acceptances *ret_acceptances, struct why *why)
 {
-	xmlDoc *document = xml_read(xml, n, why);
+	const struct xpath_element *document = xpath_read(xml, n, why);
 
 	ret_acceptances->n = 0;
-	if (document == NULL)
-		return false;
-	for (const xmlNode *set = xmlDocGetRootElement(document)->children;
-	     set != NULL; set = set->next)
-		for (const xmlNode *pair = xml_is(set, "cluster_property_set")
-					       ? set->children
-					       : NULL;
-		     pair != NULL; pair = pair->next)
-			add_pair(pair, ret_acceptances);
-	xmlFreeDoc(document);
-	return true;
+	XPATH_EACH (pair, document, "cluster_property_set/nvpair")
+		add_pair(pair, ret_acceptances);
+	return xpath_close(document);
 }
 
 bool

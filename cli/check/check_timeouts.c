@@ -6,13 +6,13 @@
 
 #include "cli/check/check_facts.h"
 #include "cli/cluster/cib.h"
-#include "cli/cluster/xml.h"
 #include "cli/items.h"
 #include "cli/tool.h"
 #include "gauss/instance.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "ocf/xpath.h"
 
 #define VALUE_MAX 32
 
@@ -65,32 +65,30 @@ add(struct timeouts *timeouts, enum timeout_kind kind, const char *resource,
 }
 
 static enum timeout_kind
-kind_of(const xmlNode *primitive, const char *action)
+kind_of(const struct xpath_element *primitive, const char *action)
 {
 	if (strcmp(action, "promote") == 0)
 		return TIMEOUT_PROMOTION;
-	if (xml_has(primitive, "type", "vip") && strcmp(action, "start") == 0)
+	if (xpath_has(primitive, "type", "vip") && strcmp(action, "start") == 0)
 		return TIMEOUT_ADDRESS_START;
-	if (xml_has(primitive, "type", "opengauss") &&
+	if (xpath_has(primitive, "type", "opengauss") &&
 	    items_have("start stop demote", action))
 		return TIMEOUT_SLOW_OPERATION;
 	return TIMEOUT_OPERATION;
 }
 
 static void
-add_operation(const xmlNode *op, const char *resource, const xmlNode *primitive,
-    const struct defaults *defaults, struct timeouts *timeouts)
+add_operation(const struct xpath_element *op, const char *resource,
+    const struct xpath_element *primitive, const struct defaults *defaults,
+    struct timeouts *timeouts)
 {
-	char id[sizeof(timeouts->list[0].name)], name[VALUE_MAX],
-	    value[VALUE_MAX];
+	const char *value = xpath_attribute(op, "timeout");
 
-	xml_copy(op, "id", id, sizeof(id));
-	xml_copy(op, "name", name, sizeof(name));
-	xml_copy(op, "timeout", value, sizeof(value));
-	if (value[0] == '\0' && !xml_find_pair(op, "meta_attributes", "timeout",
-				    value, sizeof(value)))
-		strcpy(value, defaults->operation);
-	add(timeouts, kind_of(primitive, name), resource, id, value);
+	if (value[0] == '\0')
+		value = xpath_pair(
+		    op, "meta_attributes", "timeout", defaults->operation);
+	add(timeouts, kind_of(primitive, xpath_attribute(op, "name")), resource,
+	    xpath_attribute(op, "id"), value);
 }
 
 /*
@@ -99,7 +97,7 @@ add_operation(const xmlNode *op, const char *resource, const xmlNode *primitive,
  * therefore raised first.
  */
 static void
-add_fencing(const xmlNode *primitive, const char *resource,
+add_fencing(const struct xpath_element *primitive, const char *resource,
     const struct defaults *defaults, struct timeouts *timeouts)
 {
 	static const char *const names[] = { "pcmk_reboot_timeout",
@@ -107,63 +105,33 @@ add_fencing(const xmlNode *primitive, const char *resource,
 
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
 		bool is_own = strcmp(names[i], "timeout") == 0;
-		char value[VALUE_MAX];
+		const char *value = xpath_pair(primitive, "instance_attributes",
+		    names[i], is_own ? "" : defaults->fencing);
 
-		if (!xml_find_pair(primitive, "instance_attributes", names[i],
-			value, sizeof(value)))
-			strcpy(value, is_own ? "" : defaults->fencing);
 		add(timeouts, is_own ? TIMEOUT_PROOF : TIMEOUT_FENCING,
 		    resource, names[i], value);
 	}
 }
 
-static bool
-is_gate_without_timeout(const xmlNode *primitive)
-{
-	static const char set[] = "instance_attributes";
-	char value[VALUE_MAX];
-
-	return xml_find_pair(primitive, set, "mode", value, sizeof(value)) &&
-	       strcmp(value, "gate") == 0 &&
-	       !xml_find_pair(
-		   primitive, set, "pcmk_off_timeout", value, sizeof(value));
-}
-
 static void
-add_primitive(const xmlNode *primitive, const struct defaults *defaults,
-    struct timeouts *timeouts)
+add_primitive(const struct xpath_element *primitive,
+    const struct defaults *defaults, struct timeouts *timeouts)
 {
 	char resource[CIB_NAME_MAX];
 
-	xml_copy(primitive, "id", resource, sizeof(resource));
-	if (xml_has(primitive, "type", "fence_gaussha")) {
+	TEXT_COPY(resource, xpath_attribute(primitive, "id"));
+	if (xpath_has(primitive, "type", "fence_gaussha")) {
 		add_fencing(primitive, resource, defaults, timeouts);
-		if (is_gate_without_timeout(primitive))
+		if (xpath_exists(primitive,
+			"*/nvpair[@name='mode' and @value='gate']") &&
+		    !xpath_exists(
+			primitive, "*/nvpair[@name='pcmk_off_timeout']"))
 			strcpy(timeouts->slow_gate, resource);
-	} else if (!xml_has(primitive, "provider", "gaussha")) {
+	} else if (!xpath_has(primitive, "provider", "gaussha")) {
 		return;
 	}
-	for (const xmlNode *set = primitive->children; set != NULL;
-	     set = set->next)
-		for (const xmlNode *op =
-			 xml_is(set, "operations") ? set->children : NULL;
-		     op != NULL; op = op->next)
-			if (xml_is(op, "op"))
-				add_operation(op, resource, primitive, defaults,
-				    timeouts);
-}
-
-static void
-add_resources(const xmlNode *parent, const struct defaults *defaults,
-    struct timeouts *timeouts)
-{
-	for (const xmlNode *one = parent->children; one != NULL;
-	     one = one->next)
-		if (xml_is(one, "primitive"))
-			add_primitive(one, defaults, timeouts);
-		else if (xml_is(one, "resources") || xml_is(one, "group") ||
-			 xml_is(one, "clone") || xml_is(one, "master"))
-			add_resources(one, defaults, timeouts);
+	XPATH_EACH (op, primitive, "operations/op")
+		add_operation(op, resource, primitive, defaults, timeouts);
 }
 
 /*
@@ -171,34 +139,30 @@ add_resources(const xmlNode *parent, const struct defaults *defaults,
  * to fencing-timeout, and accepts both names.
  */
 static void
-read_defaults(const xmlNode *root, struct defaults *defaults)
+read_defaults(const struct xpath_element *root, struct defaults *defaults)
 {
 	static const char set[] = "cluster_property_set";
+	const struct xpath_element *config = xpath_first(root, "crm_config");
 
-	for (const xmlNode *one = root->children; one != NULL; one = one->next)
-		if (xml_is(one, "op_defaults"))
-			(void)xml_find_pair(one, "meta_attributes", "timeout",
-			    defaults->operation, VALUE_MAX);
-		else if (xml_is(one, "crm_config") &&
-			 !xml_find_pair(one, set, "fencing-timeout",
-			     defaults->fencing, VALUE_MAX))
-			(void)xml_find_pair(one, set, "stonith-timeout",
-			    defaults->fencing, VALUE_MAX);
+	TEXT_COPY(
+	    defaults->operation, xpath_pair(xpath_first(root, "op_defaults"),
+				     "meta_attributes", "timeout", "20s"));
+	TEXT_COPY(defaults->fencing,
+	    xpath_pair(config, set, "fencing-timeout",
+		xpath_pair(config, set, "stonith-timeout", "60s")));
 }
 
 bool
 check_parse_timeouts(
     const char *xml, size_t n, struct timeouts *timeouts, struct why *why)
 {
-	xmlDoc *document = xml_read(xml, n, why);
-	struct defaults defaults = { "20s", "60s" };
+	const struct xpath_element *document = xpath_read(xml, n, why);
+	struct defaults defaults;
 
-	if (document == NULL)
-		return false;
-	read_defaults(xmlDocGetRootElement(document), &defaults);
-	add_resources(xmlDocGetRootElement(document), &defaults, timeouts);
-	xmlFreeDoc(document);
-	return true;
+	read_defaults(document, &defaults);
+	XPATH_EACH (primitive, document, CIB_PRIMITIVES)
+		add_primitive(primitive, &defaults, timeouts);
+	return xpath_close(document);
 }
 
 static void

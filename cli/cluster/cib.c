@@ -7,97 +7,15 @@
 #include <string.h>
 #include <time.h>
 
-#include "cli/cluster/xml.h"
 #include "cli/tool.h"
 #include "gauss/instance.h"
 #include "gauss/markers/last_run.h"
 #include "lib/run.h"
 #include "lib/socket_holder.h"
+#include "lib/text.h"
 #include "lib/why.h"
+#include "ocf/xpath.h"
 #include "protocol/params.h"
-
-/*
- * Converts *tm to seconds since 1970 in this time zone: "Z", "+08:00", or ""
- * for local time.
- */
-static int64_t
-add_zone(struct tm *tm, const char *zone)
-{
-	unsigned hours, minutes = 0;
-	int64_t offset;
-	char sign;
-
-	zone += strspn(zone, " ");
-	if (*zone == '\0') {
-		tm->tm_isdst = -1;
-		return mktime(tm);
-	}
-	if (*zone == 'Z')
-		return timegm(tm);
-	if (sscanf(zone, "%c%2u:%2u", &sign, &hours, &minutes) < 2 ||
-	    (sign != '+' && sign != '-'))
-		return 0;
-	offset = (int64_t)hours * 3600 + (int64_t)minutes * 60;
-	return timegm(tm) - (sign == '+' ? offset : -offset);
-}
-
-/* Parses a time as crm_resource writes it: "2026-12-22 21:36:56Z".  Returns 0
- * for other formats. */
-static int64_t
-read_time(const char *text)
-{
-	struct tm tm = { 0 };
-	const char *rest = strptime(text, "%Y-%m-%d", &tm);
-
-	if (rest != NULL)
-		rest = strptime(rest + (*rest == 'T'), "%H:%M:%S", &tm);
-	return rest == NULL ? 0 : add_zone(&tm, rest);
-}
-
-/*
- * Reads the node and the expiry from a constraint's rule, where Pacemaker
- * stores them if the constraint has a lifetime.
- */
-static void
-read_rule(const xmlNode *rule, struct cib_leftover *leftover)
-{
-	for (const xmlNode *one = rule->children; one != NULL;
-	     one = one->next) {
-		if (xml_is(one, "expression") &&
-		    xml_has(one, "attribute", "#uname") &&
-		    xml_has(one, "operation", "eq"))
-			xml_copy(one, "value", leftover->node,
-			    sizeof(leftover->node));
-		else if (xml_is(one, "date_expression") &&
-			 !xml_has(rule, "boolean-op", "or"))
-			xml_copy(
-			    one, "end", leftover->end, sizeof(leftover->end));
-	}
-	leftover->end_s = read_time(leftover->end);
-}
-
-/*
- * Parses an rsc_location that "move" or "ban" has left. Returns false for one
- * that an administrator has written.
- */
-static bool
-read_leftover(const xmlNode *location, struct cib_leftover *ret_leftover)
-{
-	struct cib_leftover leftover = { 0 };
-
-	xml_copy(location, "id", leftover.id, sizeof(leftover.id));
-	if (strncmp(leftover.id, "cli-ban-", 8) != 0 &&
-	    strncmp(leftover.id, "cli-prefer-", 11) != 0)
-		return false;
-	xml_copy(location, "rsc", leftover.what, sizeof(leftover.what));
-	xml_copy(location, "node", leftover.node, sizeof(leftover.node));
-	for (const xmlNode *one = location->children; one != NULL;
-	     one = one->next)
-		if (xml_is(one, "rule"))
-			read_rule(one, &leftover);
-	*ret_leftover = leftover;
-	return true;
-}
 
 void
 cib_leftover_drop_expired(struct cib *cib, int64_t now)
@@ -125,269 +43,164 @@ reserve_entry(unsigned *n, unsigned max, struct cib *cib)
 
 /* Accepts both names of the role: Pacemaker 2.1 renamed Master to Promoted. */
 static bool
-is_promoted_role(const xmlNode *node, const char *name)
+is_promoted_role(const struct xpath_element *node, const char *name)
 {
-	return xml_has(node, name, "Promoted") || xml_has(node, name, "Master");
+	return xpath_has(node, name, "Promoted") ||
+	       xpath_has(node, name, "Master");
 }
 
 static void
-add_properties(const xmlNode *section, struct cib *cib)
+add_properties(const struct xpath_element *section, struct cib *cib)
 {
 	static const char set[] = "cluster_property_set";
-
 	/* Pacemaker 3.0.2 renamed stonith-enabled, and accepts both names. */
-	cib->has_new_name = xml_find_pair(section, set, "fencing-enabled",
-	    cib->stonith_enabled, sizeof(cib->stonith_enabled));
-	if (!cib->has_new_name)
-		(void)xml_find_pair(section, set, "stonith-enabled",
-		    cib->stonith_enabled, sizeof(cib->stonith_enabled));
-	(void)xml_find_pair(section, set, "maintenance-mode",
-	    cib->maintenance_mode, sizeof(cib->maintenance_mode));
-	(void)xml_find_pair(section, set, "no-quorum-policy",
-	    cib->no_quorum_policy, sizeof(cib->no_quorum_policy));
-	(void)xml_find_pair(section, set, "load-threshold", cib->load_threshold,
-	    sizeof(cib->load_threshold));
-	(void)xml_find_pair(section, set, "transition-delay",
-	    cib->transition_delay, sizeof(cib->transition_delay));
+	const char *fencing = xpath_pair(section, set, "fencing-enabled", NULL);
+
+	cib->has_new_name = fencing != NULL;
+	TEXT_COPY(cib->stonith_enabled,
+	    fencing != NULL ? fencing
+			    : xpath_pair(section, set, "stonith-enabled", ""));
+	TEXT_COPY(cib->maintenance_mode,
+	    xpath_pair(section, set, "maintenance-mode", ""));
+	TEXT_COPY(cib->no_quorum_policy,
+	    xpath_pair(section, set, "no-quorum-policy", ""));
+	TEXT_COPY(cib->load_threshold,
+	    xpath_pair(section, set, "load-threshold", ""));
+	TEXT_COPY(cib->transition_delay,
+	    xpath_pair(section, set, "transition-delay", ""));
 }
 
-static void
-note_operations(const xmlNode *primitive, struct cib_database *database)
+static const char *
+parameter(const struct xpath_element *primitive, const char *name,
+    const char *fallback)
 {
-	for (const xmlNode *set = primitive->children; set != NULL;
-	     set = set->next)
-		for (const xmlNode *op =
-			 xml_is(set, "operations") ? set->children : NULL;
-		     op != NULL; op = op->next) {
-			if (!xml_is(op, "op"))
-				continue;
-			database->demotes_on_failure |=
-			    xml_has(op, "name", "promote") &&
-			    xml_has(op, "on-fail", "demote");
-			if (!xml_has(op, "name", "monitor"))
-				continue;
-			if (is_promoted_role(op, "role"))
-				database->monitors_promoted = true;
-			else
-				database->monitors_unpromoted = true;
-		}
+	return xpath_pair(primitive, "instance_attributes", name, fallback);
 }
 
-/* The group and the clone that contain a resource; NULL if there is none. */
-struct parents {
-	const xmlNode *clone, *group;
-};
-
-static void
-note_lease(
-    const xmlNode *primitive, const char *set, struct cib_database *database)
+static bool
+is_set_to(
+    const struct xpath_element *primitive, const char *name, const char *value)
 {
-	char upgrade[UPGRADE_STATE_MAX];
-	char value[16] = "";
-
-	database->is_soft =
-	    xml_find_pair(primitive, set, "lease", value, sizeof(value)) &&
-	    strcmp(value, "soft") == 0;
-	database->may_stand_alone =
-	    xml_find_pair(primitive, set, "sync_least", value, sizeof(value)) &&
-	    strcmp(value, "0") == 0;
-	database->wants_one_standby =
-	    xml_find_pair(
-		primitive, set, "sync_standbys", value, sizeof(value)) &&
-	    strcmp(value, "1") == 0;
-	database->is_lite =
-	    xml_find_pair(primitive, set, "mode", value, sizeof(value)) &&
-	    strcmp(value, "lite") == 0;
-	database->is_released =
-	    xml_find_pair(primitive, set, "release", value, sizeof(value)) &&
-	    strcmp(value, "true") == 0;
-	if (xml_find_pair(primitive, set, "restored", value, sizeof(value)))
-		database->restored_s = (unsigned)strtoul(value, NULL, 10);
-	if (xml_find_pair(primitive, set, "upgrade", upgrade, sizeof(upgrade)))
-		database->upgrade = upgrade_state_parse(upgrade);
-	(void)xml_find_pair(primitive, set, "local_access",
-	    database->local_access, sizeof(database->local_access));
-	(void)xml_find_pair(primitive, set, "replication_access",
-	    database->replication_access, sizeof(database->replication_access));
-	if (database->local_access[0] == '\0')
-		strcpy(database->local_access, "owner");
-	if (database->replication_access[0] == '\0')
-		strcpy(database->replication_access, "nodes");
-	(void)xml_find_pair(primitive, set, "regions", database->regions,
-	    sizeof(database->regions));
-	database->allows_loss = xml_find_pair(primitive, set, "max_lag_bytes",
-				    value, sizeof(value)) &&
-				strtoul(value, NULL, 10) != 0;
-	(void)xml_find_pair(primitive, set, "uce_detection",
-	    database->uce_detection, sizeof(database->uce_detection));
-	if (!xml_find_pair(primitive, set, "watchdog_device",
-		database->watchdog_device, sizeof(database->watchdog_device)))
-		strcpy(database->watchdog_device, "/dev/watchdog");
-}
-
-static void
-note_preferences(
-    const xmlNode *primitive, const char *set, struct cib_database *database)
-{
-	(void)xml_find_pair(primitive, set, "cascades", database->cascades,
-	    sizeof(database->cascades));
-	(void)xml_find_pair(primitive, set, "never_sync", database->never_sync,
-	    sizeof(database->never_sync));
-	(void)xml_find_pair(primitive, set, "never_promoted",
-	    database->never_promoted, sizeof(database->never_promoted));
-	(void)xml_find_pair(primitive, set, "promoted_last",
-	    database->promoted_last, sizeof(database->promoted_last));
+	return strcmp(parameter(primitive, name, ""), value) == 0;
 }
 
 static struct cib_count
-read_count(const xmlNode *primitive, const char *set, const char *name)
+read_count(const struct xpath_element *primitive, const char *name)
 {
-	char value[16] = "";
+	const char *value = parameter(primitive, name, "");
 
-	(void)xml_find_pair(primitive, set, name, value, sizeof(value));
 	return (struct cib_count){ value[0] != '\0',
 		(unsigned)strtoul(value, NULL, 10) };
 }
 
-static void
-note_replication(
-    const xmlNode *primitive, const char *set, struct cib_database *database)
-{
-	char value[16] = "";
-
-	database->sync_standbys = read_count(primitive, set, "sync_standbys");
-	database->sync_acks = read_count(primitive, set, "sync_acks");
-	database->sync_least = read_count(primitive, set, "sync_least");
-	database->disk_warning = read_count(primitive, set, "disk_warning");
-	database->has_sync_zones =
-	    xml_find_pair(primitive, set, "sync_zones", value, sizeof(value)) &&
-	    value[0] != '\0';
-	database->never_rebuilds =
-	    xml_find_pair(primitive, set, "rebuild", value, sizeof(value)) &&
-	    strcmp(value, "never") == 0;
-}
+/* Copies the parameter to the member of the same name. */
+#define NOTE(name, fallback)                                                   \
+	TEXT_COPY(database->name, parameter(primitive, #name, fallback))
 
 static void
-note_invalid(
-    const xmlNode *primitive, const char *set, struct cib_database *database)
+note_parameters(
+    const struct xpath_element *primitive, struct cib_database *database)
 {
-	static char values[OPENGAUSS_NPARAMS][PATH_MAX];
-	const char *texts[OPENGAUSS_NPARAMS] = { 0 };
+	const char *upgrade = parameter(primitive, "upgrade", NULL);
 
-	for (unsigned i = 0; i < OPENGAUSS_NPARAMS; i++)
-		if (xml_find_pair(primitive, set, opengauss_params[i].name,
-			values[i], sizeof(values[i])))
-			texts[i] = values[i];
-	database->invalid = params_find_invalid(texts, &database->error);
+	NOTE(datadir, "");
+	NOTE(gausshome, "/opt/openGauss");
+	NOTE(local_access, "");
+	NOTE(replication_access, "");
+	NOTE(regions, "");
+	NOTE(uce_detection, "");
+	NOTE(watchdog_device, "/dev/watchdog");
+	NOTE(cascades, "");
+	NOTE(never_sync, "");
+	NOTE(never_promoted, "");
+	NOTE(promoted_last, "");
+	if (database->local_access[0] == '\0')
+		strcpy(database->local_access, "owner");
+	if (database->replication_access[0] == '\0')
+		strcpy(database->replication_access, "nodes");
+	if (upgrade != NULL)
+		database->upgrade = upgrade_state_parse(upgrade);
+	database->is_soft = is_set_to(primitive, "lease", "soft");
+	database->may_stand_alone = is_set_to(primitive, "sync_least", "0");
+	database->wants_one_standby =
+	    is_set_to(primitive, "sync_standbys", "1");
+	database->is_lite = is_set_to(primitive, "mode", "lite");
+	database->is_released = is_set_to(primitive, "release", "true");
+	database->has_sync_zones = !is_set_to(primitive, "sync_zones", "");
+	database->never_rebuilds = is_set_to(primitive, "rebuild", "never");
+	database->restored_s = read_count(primitive, "restored").value;
+	database->allows_loss =
+	    strtoul(parameter(primitive, "max_lag_bytes", ""), NULL, 10) != 0;
+	database->sync_standbys = read_count(primitive, "sync_standbys");
+	database->sync_acks = read_count(primitive, "sync_acks");
+	database->sync_least = read_count(primitive, "sync_least");
+	database->disk_warning = read_count(primitive, "disk_warning");
 }
 
 static bool
-is_disabled(const xmlNode *resource)
+is_disabled(const struct xpath_element *resource)
 {
-	char role[16];
-
-	return resource != NULL &&
-	       xml_find_pair(resource, "meta_attributes", "target-role", role,
-		   sizeof(role)) &&
-	       strcasecmp(role, "Stopped") == 0;
+	return strcasecmp(
+		   xpath_pair(resource, "meta_attributes", "target-role", ""),
+		   "Stopped") == 0;
 }
 
 static void
-add_database(const xmlNode *primitive, struct parents parents, struct cib *cib)
+add_database(const struct xpath_element *primitive, struct cib *cib)
 {
 	struct cib_database *database = &cib->databases[cib->ndatabases];
-	static const char set[] = "instance_attributes";
-	char promotable[8] = "";
+	const struct xpath_element *clone =
+	    xpath_first(primitive, "ancestor::clone | ancestor::master");
+	const char *texts[OPENGAUSS_NPARAMS];
 
 	if (!reserve_entry(&cib->ndatabases, CIB_THINGS_MAX, cib))
 		return;
 	memset(database, 0, sizeof(*database));
-	xml_copy(primitive, "id", database->name, sizeof(database->name));
-	(void)xml_find_pair(primitive, set, "datadir", database->datadir,
-	    sizeof(database->datadir));
-	if (!xml_find_pair(primitive, set, "gausshome", database->gausshome,
-		sizeof(database->gausshome)))
-		strcpy(database->gausshome, "/opt/openGauss");
-	note_lease(primitive, set, database);
-	note_preferences(primitive, set, database);
-	note_replication(primitive, set, database);
-	note_invalid(primitive, set, database);
-	note_operations(primitive, database);
-	database->is_disabled =
-	    is_disabled(primitive) || is_disabled(parents.clone);
-	if (parents.clone == NULL)
-		return;
-	xml_copy(parents.clone, "id", database->clone, sizeof(database->clone));
-	(void)xml_find_pair(parents.clone, "meta_attributes", "promotable",
-	    promotable, sizeof(promotable));
-	(void)xml_find_pair(parents.clone, "meta_attributes", "clone-max",
-	    database->clone_max, sizeof(database->clone_max));
+	TEXT_COPY(database->name, xpath_attribute(primitive, "id"));
+	note_parameters(primitive, database);
+	for (unsigned i = 0; i < OPENGAUSS_NPARAMS; i++)
+		texts[i] = parameter(primitive, opengauss_params[i].name, NULL);
+	database->invalid = params_find_invalid(texts, &database->error);
+	database->demotes_on_failure = xpath_exists(
+	    primitive, "operations/op[@name='promote' and @on-fail='demote']");
+	XPATH_EACH (op, primitive, "operations/op[@name='monitor']") {
+		database->monitors_promoted |= is_promoted_role(op, "role");
+		database->monitors_unpromoted |= !is_promoted_role(op, "role");
+	}
+	database->is_disabled = is_disabled(primitive) || is_disabled(clone);
+	TEXT_COPY(database->clone, xpath_attribute(clone, "id"));
+	TEXT_COPY(database->clone_max,
+	    xpath_pair(clone, "meta_attributes", "clone-max", ""));
 	database->is_promotable =
-	    strcmp(promotable, "true") == 0 || xml_is(parents.clone, "master");
+	    xpath_exists(clone, "self::master") ||
+	    strcmp(xpath_pair(clone, "meta_attributes", "promotable", ""),
+		"true") == 0;
 }
 
 static void
-add_vip(const xmlNode *primitive, struct parents parents, struct cib *cib)
+add_vip(const struct xpath_element *primitive, struct cib *cib)
 {
 	struct cib_vip *vip = &cib->vips[cib->nvips];
 
 	if (!reserve_entry(&cib->nvips, CIB_THINGS_MAX, cib))
 		return;
 	memset(vip, 0, sizeof(*vip));
-	xml_copy(primitive, "id", vip->name, sizeof(vip->name));
-	xml_copy(parents.group != NULL ? parents.group : primitive, "id",
-	    vip->whole, sizeof(vip->whole));
-	(void)xml_find_pair(
-	    primitive, "instance_attributes", "ip", vip->ip, sizeof(vip->ip));
+	TEXT_COPY(vip->name, xpath_attribute(primitive, "id"));
+	TEXT_COPY(vip->whole,
+	    xpath_attribute(xpath_first(primitive, "parent::group | ."), "id"));
+	TEXT_COPY(vip->ip, parameter(primitive, "ip", ""));
 	vip->is_disabled = is_disabled(primitive);
 }
 
-static void
-add_primitive(const xmlNode *primitive, struct parents parents, struct cib *cib)
-{
-	if (xml_has(primitive, "class", "stonith"))
-		cib->nstonith++;
-	else if (!xml_has(primitive, "provider", "gaussha"))
-		return;
-	else if (xml_has(primitive, "type", "opengauss"))
-		add_database(primitive, parents, cib);
-	else if (xml_has(primitive, "type", "vip"))
-		add_vip(primitive, parents, cib);
-}
-
-/*
- * Adds the resources below this element. It recurses, because a clone can
- * contain a group, and both contain primitives.
- */
-static void
-add_resources(const xmlNode *of, struct parents parents, struct cib *cib)
-{
-	for (const xmlNode *one = of->children; one != NULL; one = one->next) {
-		struct parents inner = parents;
-
-		if (xml_is(one, "primitive")) {
-			add_primitive(one, parents, cib);
-			continue;
-		}
-		if (xml_is(one, "group"))
-			inner.group = one;
-		else if (xml_is(one, "clone") || xml_is(one, "master"))
-			inner.clone = one;
-		else
-			continue;
-		add_resources(one, inner, cib);
-	}
-}
-
 static bool
-is_infinite(const xmlNode *node, const char *name)
+is_infinite(const struct xpath_element *node, const char *name)
 {
-	return xml_has(node, name, "INFINITY") ||
-	       xml_has(node, name, "+INFINITY");
+	return xpath_has(node, name, "INFINITY") ||
+	       xpath_has(node, name, "+INFINITY");
 }
 
 static void
-add_bond(const xmlNode *node, bool is_order, struct cib *cib)
+add_bond(const struct xpath_element *node, bool is_order, struct cib *cib)
 {
 	struct cib_bond *bond = &cib->bonds[cib->nbonds];
 
@@ -395,70 +208,67 @@ add_bond(const xmlNode *node, bool is_order, struct cib *cib)
 		return;
 	memset(bond, 0, sizeof(*bond));
 	bond->is_order = is_order;
-	xml_copy(
-	    node, is_order ? "then" : "rsc", bond->what, sizeof(bond->what));
-	xml_copy(node, is_order ? "first" : "with-rsc", bond->with,
-	    sizeof(bond->with));
-	bond->is_promoted = is_order ? xml_has(node, "first-action", "promote")
-				     : is_promoted_role(node, "with-rsc-role");
+	TEXT_COPY(bond->what, xpath_attribute(node, is_order ? "then" : "rsc"));
+	TEXT_COPY(
+	    bond->with, xpath_attribute(node, is_order ? "first" : "with-rsc"));
+	bond->is_promoted = is_order
+				? xpath_has(node, "first-action", "promote")
+				: is_promoted_role(node, "with-rsc-role");
 	if (is_order)
-		bond->is_mandatory =
-		    xml_has(node, "kind", "Mandatory") ||
-		    is_infinite(node, "score") ||
-		    (xml_has(node, "kind", "") && xml_has(node, "score", ""));
+		bond->is_mandatory = xpath_has(node, "kind", "Mandatory") ||
+				     is_infinite(node, "score") ||
+				     (xpath_has(node, "kind", "") &&
+					 xpath_has(node, "score", ""));
 	else
 		bond->is_mandatory = is_infinite(node, "score");
 }
 
-static void
-add_leftover(const xmlNode *node, struct cib *cib)
-{
-	struct cib_leftover leftover;
+/* The location constraints that "move" and "ban" leave. */
+#define LEFTOVERS                                                              \
+	"//constraints/rsc_location[starts-with(@id,'cli-ban-') or starts-with(@id,'cli-prefer-')]"
 
-	if (read_leftover(node, &leftover) &&
-	    reserve_entry(&cib->nleftovers, CIB_THINGS_MAX, cib))
-		cib->leftovers[cib->nleftovers - 1] = leftover;
+/* If the constraint has a lifetime, its node and its expiry are in a rule. */
+static void
+add_leftover(const struct xpath_element *location, struct cib *cib)
+{
+	struct cib_leftover *leftover = &cib->leftovers[cib->nleftovers];
+
+	if (!reserve_entry(&cib->nleftovers, CIB_THINGS_MAX, cib))
+		return;
+	memset(leftover, 0, sizeof(*leftover));
+	TEXT_COPY(leftover->id, xpath_attribute(location, "id"));
+	TEXT_COPY(leftover->what, xpath_attribute(location, "rsc"));
+	TEXT_COPY(leftover->node, xpath_attribute(location, "node"));
+	XPATH_EACH (one, location,
+	    "rule/expression[@attribute='#uname' and @operation='eq']")
+		TEXT_COPY(leftover->node, xpath_attribute(one, "value"));
+	XPATH_EACH (
+	    one, location, "rule[not(@boolean-op='or')]/date_expression")
+		TEXT_COPY(leftover->end, xpath_attribute(one, "end"));
+	leftover->end_s = xpath_time_s(leftover->end, true);
 }
 
-static void
-add_constraints(const xmlNode *section, struct cib *cib)
-{
-	for (const xmlNode *one = section->children; one != NULL;
-	     one = one->next) {
-		if (xml_is(one, "rsc_colocation"))
-			add_bond(one, false, cib);
-		else if (xml_is(one, "rsc_order"))
-			add_bond(one, true, cib);
-		else if (xml_is(one, "rsc_location"))
-			add_leftover(one, cib);
-	}
-}
-
-static void
-add_section(const xmlNode *section, struct cib *cib)
-{
-	if (xml_is(section, "crm_config"))
-		add_properties(section, cib);
-	else if (xml_is(section, "resources"))
-		add_resources(section, (struct parents){ NULL }, cib);
-	else if (xml_is(section, "constraints"))
-		add_constraints(section, cib);
-	else if (xml_is(section, "cib") || xml_is(section, "configuration"))
-		for (const xmlNode *child = section->children; child != NULL;
-		     child = child->next)
-			add_section(child, cib);
-}
+#define OURS "[@provider='gaussha' and not(@class='stonith')]"
 
 bool
 cib_add(const char *xml, size_t n, struct cib *cib, struct why *why)
 {
-	xmlDoc *document = xml_read(xml, n, why);
+	const struct xpath_element *root = xpath_read(xml, n, why);
 
-	if (document == NULL)
-		return false;
-	add_section(xmlDocGetRootElement(document), cib);
-	xmlFreeDoc(document);
-	return true;
+	XPATH_EACH (section, root, "//crm_config")
+		add_properties(section, cib);
+	cib->nstonith +=
+	    xpath_find(root, CIB_PRIMITIVES "[@class='stonith']").n;
+	XPATH_EACH (primitive, root, CIB_PRIMITIVES OURS "[@type='opengauss']")
+		add_database(primitive, cib);
+	XPATH_EACH (primitive, root, CIB_PRIMITIVES OURS "[@type='vip']")
+		add_vip(primitive, cib);
+	XPATH_EACH (bond, root,
+	    "//constraints/rsc_colocation | //constraints/rsc_order")
+		add_bond(bond, xpath_exists(bond, "self::rsc_order"), cib);
+	XPATH_EACH (location, root, LEFTOVERS)
+		add_leftover(location, cib);
+	return xpath_close(root);
 }
 
 bool

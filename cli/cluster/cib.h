@@ -28,6 +28,9 @@ struct instance;
 #define CIB_SET_TRANSITION_DELAY                                               \
 	"crm_attribute --name transition-delay --update 50ms"
 
+/* An XPath for the resources, including those in a group or a clone. */
+#define CIB_PRIMITIVES "//resources//primitive[not(parent::bundle)]"
+
 #define CIB_NAME_MAX   64
 #define CIB_PATH_MAX   256
 #define CIB_THINGS_MAX 64

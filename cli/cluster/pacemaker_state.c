@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cli/cluster/cib.h"
-#include "cli/cluster/xml.h"
 #include "cli/driver.h"
 #include "cli/items.h"
 #include "cli/terminal/progress.h"
@@ -14,6 +13,7 @@
 #include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+#include "ocf/xpath.h"
 
 /*
  * Timeout of the wait for failed actions to expire, which they do after a
@@ -26,55 +26,31 @@
 const char *
 pacemaker_read_status(struct why *why)
 {
-	/* Pacemaker before 2.0.3 knows only --as-xml. */
-	static const char *const options[] = { "--output-as=xml", "--as-xml" };
+	static const char *const argv[] = { "crm_mon", "-1", "--output-as=xml",
+		NULL };
 	static char text[STATUS_MAX];
 	static struct run tool;
 
-	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
-		const char *const argv[] = { "crm_mon", "-1", options[i],
-			NULL };
-
-		if (tool_run_into(argv, moment_after(moment_now(), TOOL_MS),
-			&tool, text, sizeof(text), why))
-			return text;
-	}
-	return NULL;
-}
-
-static void
-find_failure(const xmlNode *list, const char *node, struct why *failure)
-{
-	char name[NODE_NAME_MAX], action[128];
-
-	for (const xmlNode *at = list->children; at != NULL; at = at->next) {
-		if (!xml_is(at, "failure") ||
-		    (node[0] != '\0' && !xml_has(at, "node", node)))
-			continue;
-		xml_copy(at, "op_key", action, sizeof(action));
-		xml_copy(at, "node", name, sizeof(name));
-		why_set(failure, "%s on %s", action, name);
-		return;
-	}
+	return tool_run_into(argv, moment_after(moment_now(), TOOL_MS), &tool,
+		   text, sizeof(text), why)
+		   ? text
+		   : NULL;
 }
 
 bool
 pacemaker_parse_failure(
     const char *xml, const char *node, struct why *ret_failure, struct why *why)
 {
-	xmlDoc *document = xml_read(xml, strlen(xml), why);
-	const xmlNode *root;
+	const struct xpath_element *root = xpath_read(xml, strlen(xml), why);
 
 	ret_failure->text[0] = '\0';
-	if (document == NULL)
-		return false;
-	root = xmlDocGetRootElement(document);
-	for (const xmlNode *list = root == NULL ? NULL : root->children;
-	     list != NULL; list = list->next)
-		if (xml_is(list, "failures"))
-			find_failure(list, node, ret_failure);
-	xmlFreeDoc(document);
-	return true;
+	XPATH_EACH (one, root, "failures/failure")
+		if (ret_failure->text[0] == '\0' &&
+		    (node[0] == '\0' || xpath_has(one, "node", node)))
+			why_set(ret_failure, "%s on %s",
+			    xpath_attribute(one, "op_key"),
+			    xpath_attribute(one, "node"));
+	return xpath_close(root);
 }
 
 struct failure_wait {
@@ -169,78 +145,31 @@ pacemaker_await_quiet(int64_t timeout_ms)
 
 #define QUERY_MS 5000
 
-struct failure_search {
-	const char *resource;
-	struct why reason;
-	long changed; /* seconds since 1970; 0 while nothing was found */
-};
-
-/*
- * Returns true if this lrm_resource element belongs to the resource. Instances
- * of a clone have a suffix, as in "db:1".
- */
-static bool
-is_of(const xmlNode *lrm_resource, const char *resource)
-{
-	char id[128];
-
-	xml_copy(lrm_resource, "id", id, sizeof(id));
-	id[strcspn(id, ":")] = '\0';
-	return strcmp(id, resource) == 0;
-}
-
-/*
- * Stores the operation's exit reason in *search, if it has one and is the
- * latest such operation so far.
- */
-static void
-note_exit_reason(const xmlNode *operation, struct failure_search *search)
-{
-	char reason[WHY_MAX], changed[32];
-
-	xml_copy(operation, "exit-reason", reason, sizeof(reason));
-	xml_copy(operation, "last-rc-change", changed, sizeof(changed));
-	if (reason[0] == '\0' || strtol(changed, NULL, 10) < search->changed)
-		return;
-	search->changed = strtol(changed, NULL, 10);
-	why_set(&search->reason, "%s", reason);
-}
-
-/*
- * Searches a node's operations for exit reasons. The CIB nests them in the
- * elements lrm, lrm_resources and lrm_resource.
- */
-static void
-search_operations(const xmlNode *parent, struct failure_search *search)
-{
-	for (const xmlNode *at = parent->children; at != NULL; at = at->next)
-		if (xml_is(at, "lrm") || xml_is(at, "lrm_resources") ||
-		    (xml_is(at, "lrm_resource") && is_of(at, search->resource)))
-			search_operations(at, search);
-		else if (xml_is(at, "lrm_rsc_op"))
-			note_exit_reason(at, search);
-}
-
+/* Finds the latest operation that has an exit reason. Instances of a clone have
+ * a suffix, as in "db:1". */
 bool
 pacemaker_parse_exit_reason(const char *text, size_t n, const char *resource,
     const char *node, struct why *ret_reason)
 {
-	struct failure_search search = { .resource = resource };
-	struct why why;
-	xmlDoc *document = xml_read(text, n, &why);
-	const xmlNode *root =
-	    document == NULL ? NULL : xmlDocGetRootElement(document);
+	const struct xpath_element *root = xpath_read(text, n, NULL);
+	long latest = -1;
 
-	for (const xmlNode *at = root == NULL ? NULL : root->children;
-	     at != NULL; at = at->next)
-		if (xml_is(at, "node_state") && xml_has(at, "uname", node))
-			search_operations(at, &search);
-	if (document != NULL)
-		xmlFreeDoc(document);
-	if (search.reason.text[0] == '\0')
-		return false;
-	*ret_reason = search.reason;
-	return true;
+	XPATH_EACH (op, root,
+	    "node_state/lrm/*/lrm_resource/lrm_rsc_op[@exit-reason!='']") {
+		const char *id = xpath_attribute(xpath_first(op, ".."), "id");
+		long changed =
+		    strtol(xpath_attribute(op, "last-rc-change"), NULL, 10);
+
+		if (changed < latest || strcspn(id, ":") != strlen(resource) ||
+		    strncmp(id, resource, strlen(resource)) != 0 ||
+		    !xpath_has(
+			xpath_first(op, "ancestor::node_state"), "uname", node))
+			continue;
+		latest = changed;
+		why_set(ret_reason, "%s", xpath_attribute(op, "exit-reason"));
+	}
+	(void)xpath_close(root);
+	return latest >= 0;
 }
 
 bool
@@ -256,35 +185,21 @@ pacemaker_find_exit_reason(
 		   answer.text, answer.size, resource, node, ret_reason);
 }
 
-/* Accepts the spellings of true that Pacemaker accepts. */
-static bool
-is_true(const char *value)
-{
-	return text_has_word_any_case("true on yes y 1", value);
-}
-
 void
 pacemaker_parse_standby_nodes(
     const char *xml, size_t n, char ret_names[STANDBY_NODES_MAX])
 {
-	struct why why;
-	xmlDoc *document = xml_read(xml, n, &why);
-	const xmlNode *root =
-	    document == NULL ? NULL : xmlDocGetRootElement(document);
-	char name[NODE_CONF_NAME_MAX], value[16];
+	const struct xpath_element *root = xpath_read(xml, n, NULL);
 
 	ret_names[0] = '\0';
-	for (const xmlNode *node = root == NULL ? NULL : root->children;
-	     node != NULL; node = node->next) {
-		if (!xml_is(node, "node") ||
-		    !xml_find_pair(node, "instance_attributes", "standby",
-			value, sizeof(value)) ||
-		    !is_true(value))
-			continue;
-		xml_copy(node, "uname", name, sizeof(name));
-		items_append(ret_names, STANDBY_NODES_MAX, name);
-	}
-	xmlFreeDoc(document);
+	/* Accept the spellings of true that Pacemaker accepts. */
+	XPATH_EACH (node, root, "node")
+		if (text_has_word_any_case("true on yes y 1",
+			xpath_pair(
+			    node, "instance_attributes", "standby", "no")))
+			items_append(ret_names, STANDBY_NODES_MAX,
+			    xpath_attribute(node, "uname"));
+	(void)xpath_close(root);
 }
 
 void

@@ -14,7 +14,6 @@
 #include "cli/cluster/pacemaker_state.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
-#include "cli/cluster/xml.h"
 #include "cli/items.h"
 #include "cli/remote/remote.h"
 #include "cli/setup/decide_create.h"
@@ -28,42 +27,28 @@
 #include "lib/run.h"
 #include "lib/text.h"
 #include "ocf/pacemaker.h"
+#include "ocf/xpath.h"
 #include "protocol/findings.h"
-
-static void
-parse_element(const xmlNode *element, struct nodes_pacemaker *pacemaker)
-{
-	char name[SETTINGS_VALUE_MAX];
-
-	if (!xml_is(element, "node") || !xml_has(element, "type", "member"))
-		return;
-	xml_copy(element, "name", name, sizeof(name));
-	items_append(pacemaker->known, NODES_LIST_MAX, name);
-	if (xml_has(element, "unclean", "true"))
-		items_append(pacemaker->unclean, NODES_LIST_MAX, name);
-	else if (xml_has(element, "online", "true"))
-		items_append(pacemaker->online, NODES_LIST_MAX, name);
-}
 
 bool
 nodes_status_parse(const char *xml, size_t n,
     struct nodes_pacemaker *ret_pacemaker, struct why *why)
 {
-	xmlDoc *document = xml_read(xml, n, why);
-	const xmlNode *root;
+	const struct xpath_element *document = xpath_read(xml, n, why);
 
 	memset(ret_pacemaker, 0, sizeof(*ret_pacemaker));
-	if (document == NULL)
-		return false;
-	root = xmlDocGetRootElement(document);
-	for (const xmlNode *list = root == NULL ? NULL : root->children;
-	     list != NULL; list = list->next)
-		if (xml_is(list, "nodes"))
-			for (const xmlNode *at = list->children; at != NULL;
-			     at = at->next)
-				parse_element(at, ret_pacemaker);
-	xmlFreeDoc(document);
-	return true;
+	XPATH_EACH (node, document, "nodes/node[@type='member']") {
+		const char *name = xpath_attribute(node, "name");
+
+		items_append(ret_pacemaker->known, NODES_LIST_MAX, name);
+		if (xpath_has(node, "unclean", "true"))
+			items_append(
+			    ret_pacemaker->unclean, NODES_LIST_MAX, name);
+		else if (xpath_has(node, "online", "true"))
+			items_append(
+			    ret_pacemaker->online, NODES_LIST_MAX, name);
+	}
+	return xpath_close(document);
 }
 
 static bool

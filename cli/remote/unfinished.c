@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "cli/cluster/cib.h"
-#include "cli/cluster/xml.h"
 #include "cli/remote/remote.h"
 #include "cli/terminal/finding_pages.h"
 #include "cli/terminal/output.h"
@@ -17,6 +16,7 @@
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
+#include "ocf/xpath.h"
 #include "protocol/findings.h"
 
 /*
@@ -191,24 +191,22 @@ static void
 read_marks(struct marks *ret_marks)
 {
 	struct cib_answer answer;
-	xmlDoc *document = NULL;
+	const struct xpath_element *document = NULL;
 	struct why why;
 
 	memset(ret_marks, 0, sizeof(*ret_marks));
 	if (cib_query("crm_config", moment_after(moment_now(), PACEMAKER_MS),
 		&answer, &why))
-		document = xml_read(answer.text, answer.size, &why);
+		document = xpath_read(answer.text, answer.size, &why);
 	for (unsigned g = 0; g < NGROUPS; g++) {
 		char name[NAME_SIZE];
 
 		snprintf(name, sizeof(name), NAME, groups[g][0]);
-		if (document != NULL)
-			(void)xml_find_pair(xmlDocGetRootElement(document),
-			    "cluster_property_set", name,
-			    ret_marks->text[IN_CLUSTER][g], TEXT_MAX);
+		TEXT_COPY(ret_marks->text[IN_CLUSTER][g],
+		    xpath_pair(document, "cluster_property_set", name, ""));
 		read_file(g, ret_marks->text[ON_NODE][g]);
 	}
-	xmlFreeDoc(document);
+	(void)xpath_close(document);
 }
 
 static bool

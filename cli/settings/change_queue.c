@@ -8,48 +8,47 @@
 #include <unistd.h>
 
 #include "cli/cluster/cib.h"
-#include "cli/cluster/xml.h"
 #include "cli/tool.h"
 #include "lib/run.h"
+#include "lib/text.h"
+#include "ocf/xpath.h"
 
-static xmlDoc *document;
+static const struct xpath_element *document;
 
 bool
 change_queue_read(struct why *why)
 {
 	struct cib_answer answer;
 
-	xmlFreeDoc(document);
+	(void)xpath_close(document);
 	document = cib_query("nodes", moment_after(moment_now(), TOOL_MS),
 		       &answer, why)
-		       ? xml_read(answer.text, answer.size, why)
+		       ? xpath_read(answer.text, answer.size, why)
 		       : NULL;
 	if (document == NULL)
 		why_prefix(why, "cannot ask Pacemaker");
 	return document != NULL;
 }
 
-static const xmlNode *
+static const struct xpath_element *
 find_node(const char *attribute, const char *value)
 {
-	const xmlNode *node = xmlDocGetRootElement(document)->children;
-
-	while (node != NULL &&
-	       !(xml_is(node, "node") && xml_has(node, attribute, value)))
-		node = node->next;
-	return node;
+	XPATH_EACH (node, document, "node")
+		if (xpath_has(node, attribute, value))
+			return node;
+	return NULL;
 }
 
 bool
 change_queue_node_name(uint32_t id, char ret_name[NODE_NAME_MAX])
 {
-	const xmlNode *node;
+	const struct xpath_element *node;
 	char text[16];
 
 	snprintf(text, sizeof(text), "%u", id);
 	node = find_node("id", text);
 	if (node != NULL)
-		xml_copy(node, "uname", ret_name, NODE_NAME_MAX);
+		(void)xpath_copy(node, "uname", ret_name, NODE_NAME_MAX);
 	return node != NULL;
 }
 
@@ -62,29 +61,20 @@ bool
 change_queue_get(const char *database, const char *node, unsigned i,
     struct queued_change *ret_change)
 {
-	const xmlNode *entry = find_node("uname", node);
+	const struct xpath_element *entry = find_node("uname", node);
 	char prefix[ATTRIBUTE_MAX];
 
-	if (entry == NULL)
-		return false;
 	pacemaker_change_prefix(database, node, prefix);
-	for (const xmlNode *set = entry->children; set != NULL; set = set->next)
-		for (const xmlNode *pair = set->children; pair != NULL;
-		     pair = pair->next) {
-			if (!xml_is(pair, "nvpair"))
-				continue;
-			xml_copy(
-			    pair, "id", ret_change->id, sizeof(ret_change->id));
-			if (strncmp(ret_change->id, prefix, strlen(prefix)) !=
-				0 ||
-			    i-- > 0)
-				continue;
-			ret_change->queued_s =
-			    strtoll(ret_change->id + strlen(prefix), NULL, 10);
-			xml_copy(pair, "value", ret_change->text,
-			    sizeof(ret_change->text));
-			return true;
-		}
+	XPATH_EACH (pair, entry, "*/nvpair") {
+		TEXT_COPY(ret_change->id, xpath_attribute(pair, "id"));
+		if (strncmp(ret_change->id, prefix, strlen(prefix)) != 0 ||
+		    i-- > 0)
+			continue;
+		ret_change->queued_s =
+		    strtoll(ret_change->id + strlen(prefix), NULL, 10);
+		TEXT_COPY(ret_change->text, xpath_attribute(pair, "value"));
+		return true;
+	}
 	return false;
 }
 

@@ -34,10 +34,10 @@ static const char history_frame[] =
     "completed='2026-11-25 03:11:22$'/><fence_event action='off' status='success' "
     "target='n1' completed='$'/></pacemaker-result>";
 
-static struct xpath_document *
+static const struct xpath_element *
 fill_frame(const char *frame, unsigned chosen, const char *input)
 {
-	struct xpath_document *document;
+	const struct xpath_element *document;
 	char *text;
 	size_t n;
 	FILE *out = open_memstream(&text, &n);
@@ -57,7 +57,7 @@ fill_frame(const char *frame, unsigned chosen, const char *input)
 
 /* Every text ends, and nothing but addresses is published. */
 static void
-check_cib(struct xpath_document *document)
+check_cib(const struct xpath_element *document)
 {
 	static struct snapshot_cib cib;
 	const struct snapshot_database *database;

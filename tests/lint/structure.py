@@ -33,7 +33,7 @@ MAY_INCLUDE = {
 # The only files or folders that may include a foreign header.
 LIBRARY_USERS = {
     "libpq-fe.h": "gauss/sessions/libpq.h",
-    "libxml/": "ocf/metadata.c ocf/xpath.c cli/cluster/xml.c cli/cluster/xml.h",
+    "libxml/": "ocf/metadata.c ocf/xpath.c ",
     "json-c/": "cli/cluster/json_table.c cli/setup/pcsd.c",
     "qb/qblog.h": "lib/log.c",
     "corosync/cpg.h": "cpg/group.c",

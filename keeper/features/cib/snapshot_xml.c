@@ -11,10 +11,10 @@
 /* Lists an attribute of the elements that the path finds. Returns false if the
  * list is incomplete. */
 static bool
-list_nodes(struct xpath_document *document, const char *path,
+list_nodes(const struct xpath_element *document, const char *path,
     const char *attribute, struct nodes *ret_nodes)
 {
-	struct xpath_list found = xpath_find(document, NULL, path);
+	struct xpath_list found = xpath_find(document, path);
 
 	for (unsigned i = 0; i < found.n; i++)
 		if (i == NODES_MAX ||
@@ -70,16 +70,15 @@ has_node(const struct nodes *nodes, const char *name)
 /* Copies the value of a parameter, or "" if it is not set. Returns false if it
  * is set twice, or is too long. */
 static bool
-copy_parameter(struct xpath_document *document,
-    const struct xpath_element *primitive, const char *name, char *ret_value,
-    size_t size)
+copy_parameter(const struct xpath_element *primitive, const char *name,
+    char *ret_value, size_t size)
 {
 	struct xpath_list pairs;
 	char path[96];
 
 	snprintf(
 	    path, sizeof(path), "instance_attributes/nvpair[@name='%s']", name);
-	pairs = xpath_find(document, primitive, path);
+	pairs = xpath_find(primitive, path);
 	ret_value[0] = '\0';
 	return pairs.n == 0 || (pairs.n == 1 && xpath_copy(pairs.elements[0],
 						    "value", ret_value, size));
@@ -87,19 +86,18 @@ copy_parameter(struct xpath_document *document,
 
 /* A missing or invalid local_access means owner, as it does for the agent. */
 static void
-parse_parameters(struct xpath_document *document,
+parse_parameters(
     const struct xpath_element *primitive, struct snapshot_access *ret_access)
 {
 	struct snapshot_access found = { .answer = SNAPSHOT_ACCESS_FOUND };
 	char access[64], release[64];
 
 	if (!copy_parameter(
-		document, primitive, "local_access", access, sizeof(access)) ||
+		primitive, "local_access", access, sizeof(access)) ||
+	    !copy_parameter(primitive, "release", release, sizeof(release)) ||
 	    !copy_parameter(
-		document, primitive, "release", release, sizeof(release)) ||
-	    !copy_parameter(document, primitive, "regions", found.regions,
-		sizeof(found.regions)) ||
-	    !copy_parameter(document, primitive, "replication_access",
+		primitive, "regions", found.regions, sizeof(found.regions)) ||
+	    !copy_parameter(primitive, "replication_access",
 		found.replication_access, sizeof(found.replication_access)))
 		return;
 	if (found.replication_access[0] == '\0')
@@ -119,27 +117,28 @@ parse_parameters(struct xpath_document *document,
  * unknown if their values are defined elsewhere, or may differ between nodes.
  */
 static void
-parse_access(struct xpath_document *document,
+parse_access(
     const struct xpath_element *primitive, struct snapshot_access *ret_access)
 {
-	if (!xpath_exists(document, primitive, INDIRECT) &&
-	    !xpath_exists(document, primitive, CONDITIONAL) &&
-	    xpath_exists(document, primitive,
-		"instance_attributes/nvpair[@name='datadir']"))
-		parse_parameters(document, primitive, ret_access);
+	if (!xpath_exists(primitive, INDIRECT) &&
+	    !xpath_exists(primitive, CONDITIONAL) &&
+	    xpath_exists(
+		primitive, "instance_attributes/nvpair[@name='datadir']"))
+		parse_parameters(primitive, ret_access);
 }
 
 /* Collects the database's virtual IPs. Skips values that are not IP addresses,
  * because gaussha status shows the list to users who may not read the CIB. */
 static void
-parse_ips(struct xpath_document *document, struct snapshot_database *database)
+parse_ips(
+    const struct xpath_element *document, struct snapshot_database *database)
 {
 	char path[PACEMAKER_VIPS_PATH_MAX];
 	struct xpath_list pairs;
 	struct in6_addr bytes;
 
 	pacemaker_vips_path(database->name, path);
-	pairs = xpath_find(document, NULL, path);
+	pairs = xpath_find(document, path);
 	for (unsigned i = 0; i < pairs.n && database->nips < SNAPSHOT_IPS_MAX;
 	     i++) {
 		const char *value = xpath_attribute(pairs.elements[i], "value");
@@ -161,9 +160,9 @@ parse_ips(struct xpath_document *document, struct snapshot_database *database)
  * is invalid in an id.
  */
 static void
-parse_databases(struct xpath_document *document, struct snapshot_cib *cib)
+parse_databases(const struct xpath_element *document, struct snapshot_cib *cib)
 {
-	struct xpath_list found = xpath_find(document, NULL, DATABASES);
+	struct xpath_list found = xpath_find(document, DATABASES);
 
 	cib->lacks_databases = found.n > SNAPSHOT_DATABASES_MAX;
 	for (unsigned i = 0; i < found.n && i < SNAPSHOT_DATABASES_MAX; i++) {
@@ -174,16 +173,16 @@ parse_databases(struct xpath_document *document, struct snapshot_cib *cib)
 			sizeof(database->name)) ||
 		    strchr(database->name, '\'') != NULL)
 			continue;
-		parse_access(document, found.elements[i], &database->access);
+		parse_access(found.elements[i], &database->access);
 		parse_ips(document, database);
 		cib->ndatabases++;
 	}
 }
 
 static void
-parse_properties(struct xpath_document *document, struct snapshot_cib *cib)
+parse_properties(const struct xpath_element *document, struct snapshot_cib *cib)
 {
-	struct xpath_list found = xpath_find(document, NULL, PROPERTIES);
+	struct xpath_list found = xpath_find(document, PROPERTIES);
 	char *at = cib->properties, *end = at + sizeof(cib->properties);
 
 	for (unsigned i = 0; i < found.n; i++) {
@@ -201,16 +200,15 @@ parse_properties(struct xpath_document *document, struct snapshot_cib *cib)
 
 bool
 snapshot_parse_cib(
-    struct xpath_document *document, struct snapshot_cib *ret_cib)
+    const struct xpath_element *document, struct snapshot_cib *ret_cib)
 {
-	bool is_cib =
-	    xpath_exists(document, NULL, "/cib/configuration/resources");
+	bool is_cib = xpath_exists(document, "/cib/configuration/resources");
 
 	memset(ret_cib, 0, sizeof(*ret_cib));
-	ret_cib->has_joined = xpath_exists(document, NULL, JOINED);
+	ret_cib->has_joined = xpath_exists(document, JOINED);
 	parse_databases(document, ret_cib);
 	parse_properties(document, ret_cib);
-	ret_cib->has_switch = xpath_exists(document, NULL, SWITCHES);
+	ret_cib->has_switch = xpath_exists(document, SWITCHES);
 	if (!list_nodes(document, GATED, "target", &ret_cib->gated))
 		ret_cib->gated.n = 0;
 	is_cib &= list_nodes(document,
@@ -315,16 +313,16 @@ add_instance(
 
 bool
 snapshot_parse_status(
-    struct xpath_document *document, struct snapshot_status *ret_status)
+    const struct xpath_element *document, struct snapshot_status *ret_status)
 {
-	struct xpath_list instances = xpath_find(document, NULL, INSTANCES);
+	struct xpath_list instances = xpath_find(document, INSTANCES);
 	bool is_whole;
 
 	memset(ret_status, 0, sizeof(*ret_status));
 	for (unsigned i = 0; i < instances.n; i++)
 		add_instance(ret_status, instances.elements[i]);
 	is_whole =
-	    xpath_exists(document, NULL, "/pacemaker-result") &&
+	    xpath_exists(document, "/pacemaker-result") &&
 	    list_nodes(document,
 		NODES
 		"[@online='true' and not(@pending='true' or @unclean='true')]",

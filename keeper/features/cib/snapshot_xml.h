@@ -19,7 +19,7 @@
 #include "ocf/pacemaker.h"
 #include "protocol/request.h"
 
-struct xpath_document;
+struct xpath_element;
 
 /* Pacemaker may have more databases than a keeper accepts. */
 #define SNAPSHOT_DATABASES_MAX  (2 * DATABASES_MAX)
@@ -101,7 +101,7 @@ struct snapshot_cib {
  * if it is not a complete CIB.
  */
 bool snapshot_parse_cib(
-    struct xpath_document *document, struct snapshot_cib *ret_cib);
+    const struct xpath_element *document, struct snapshot_cib *ret_cib);
 
 /* In these lookups cib may be NULL, which means that nothing is known. */
 
@@ -158,7 +158,7 @@ struct snapshot_status {
  * output is incomplete.
  */
 bool snapshot_parse_status(
-    struct xpath_document *document, struct snapshot_status *ret_status);
+    const struct xpath_element *document, struct snapshot_status *ret_status);
 
 /*
  * In these two lookups "status" may be NULL, which means that nothing is known.

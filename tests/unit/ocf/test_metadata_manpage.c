@@ -101,24 +101,6 @@ paragraphs_stay_paragraphs(void)
 }
 
 static void
-a_long_line_is_broken_where_a_word_ends(void)
-{
-	struct agent wordy = sample_agent;
-	char advice[1501];
-
-	for (size_t i = 0; i < 1500; i += 10)
-		memcpy(advice + i, "ten bytes ", 10);
-	advice[1500] = '\0';
-	wordy.advice = advice;
-	print(&wordy);
-	CHECK(holds(text, "bytes\nten"));
-	CHECK(!HAS_STR(text, "byte\n") && !HAS_STR(text, "te\nn"));
-	memset(advice, 'x', 1500);
-	print(&wordy);
-	CHECK(holds(text, "xxx\nxxx"));
-}
-
-static void
 what_cannot_be_written_in_full_is_told(void)
 {
 	FILE *full = fopen("/dev/full", "w");
@@ -131,5 +113,4 @@ what_cannot_be_written_in_full_is_told(void)
 CHECK_CASES_WITH(check_need_tools, NULL, roff_has_nothing_to_warn_of,
     the_reader_sees_what_the_table_says,
     every_parameter_and_action_has_its_place, paragraphs_stay_paragraphs,
-    a_long_line_is_broken_where_a_word_ends,
     what_cannot_be_written_in_full_is_told)

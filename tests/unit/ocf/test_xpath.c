@@ -3,7 +3,7 @@
 
 #include "tests/unit/check.h"
 
-static struct xpath_document *
+static const struct xpath_element *
 run_script(const char *script)
 {
 	const char *const argv[] = { "sh", "-c", script, NULL };
@@ -14,10 +14,10 @@ run_script(const char *script)
 static void
 a_warning_of_the_tool_is_no_part_of_the_document(void)
 {
-	struct xpath_document *document = run_script(
+	const struct xpath_element *document = run_script(
 	    "echo 'warning: <b>' >&2; echo '<a><b/></a>'; echo done >&2");
 
-	CHECK_EQ(xpath_find(document, NULL, "/a/b").n, 1);
+	CHECK_EQ(xpath_find(document, "/a/b").n, 1);
 	CHECK(xpath_close(document));
 }
 
@@ -29,26 +29,26 @@ a_failed_tool_or_a_cut_text_gives_no_document(void)
 	CHECK(xpath_parse("<a><b/>") == NULL);
 	CHECK(
 	    xpath_parse("<!DOCTYPE a [<!ENTITY e 'x'>]><a b='&e;'/>") == NULL);
-	CHECK(!xpath_exists(NULL, NULL, "/a") && !xpath_close(NULL));
+	CHECK(!xpath_exists(NULL, "/a") && !xpath_close(NULL));
 }
 
 static void
 a_failed_search_is_reported_at_the_end(void)
 {
-	struct xpath_document *document = xpath_parse("<a/>");
+	const struct xpath_element *document = xpath_parse("<a/>");
 
-	CHECK(!xpath_exists(document, NULL, "count(/a)"));
-	CHECK(xpath_exists(document, NULL, "/a"));
+	CHECK(!xpath_exists(document, "count(/a)"));
+	CHECK(xpath_exists(document, "/a"));
 	CHECK(!xpath_close(document));
 }
 
 static void
 attributes_are_unescaped_and_never_cut(void)
 {
-	struct xpath_document *document =
+	const struct xpath_element *document =
 	    xpath_parse("<a><b v='1&gt;&quot;&amp;&#10;' e=''/><c/></a>");
 	const struct xpath_element *b =
-	    xpath_find(document, NULL, "/a/b").elements[0];
+	    xpath_find(document, "/a/b").elements[0];
 	char value[6];
 
 	CHECK(xpath_copy(b, "v", value, 6));
@@ -57,18 +57,18 @@ attributes_are_unescaped_and_never_cut(void)
 	CHECK_STR(value, "");
 	CHECK_STR(xpath_attribute(b, "e"), "");
 	CHECK_STR(xpath_attribute(b, "missing"), "");
-	CHECK(xpath_exists(document, b, "../c"));
-	CHECK(!xpath_exists(document, b, "c"));
+	CHECK(xpath_exists(b, "../c"));
+	CHECK(!xpath_exists(b, "c"));
 	CHECK(xpath_close(document));
 }
 
 static void
 a_text_in_gbk_does_not_hide_the_rest(void)
 {
-	struct xpath_document *document =
+	const struct xpath_element *document =
 	    xpath_parse("<a><b reason='\xd6\xf7\xbb\xfa'/><c/></a>");
 
-	CHECK(xpath_exists(document, NULL, "/a/c"));
+	CHECK(xpath_exists(document, "/a/c"));
 	CHECK(xpath_close(document));
 }
 
