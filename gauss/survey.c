@@ -9,6 +9,7 @@
 #include <strings.h>
 #include <sys/param.h>
 
+#include "gauss/files/unlogged_files.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
@@ -22,6 +23,9 @@
 #include "gauss/settings/setting_table_observe.h"
 #include "lib/text.h"
 #include "lib/why.h"
+
+/* Limits the search for unlogged rows, which reads every directory of data. */
+#define UNLOGGED_MS 100
 
 enum survey_column {
 	COLUMN_NAME,
@@ -442,6 +446,10 @@ survey_make(const struct instance *instance, struct session *session,
 	observe_wal(instance, &settings, ret_survey);
 	observe_archive(instance, &settings, state, ret_survey);
 	ret_survey->port = instance->port;
+	ret_survey->has_no_unlogged_rows =
+	    state->role == ROLE_PRIMARY &&
+	    unlogged_files_are_empty(
+		instance, moment_after(moment_now(), UNLOGGED_MS));
 	ret_survey->has_kept_copy = has_kept_copy(instance->datadir);
 	volumes_observe_usage(instance, deadline, &usage);
 	ret_survey->used_percent = usage.percent;

@@ -117,6 +117,9 @@ struct survey {
 	 * restart: "max_connections, shared_buffers". */
 	char pending[SURVEY_PENDING_MAX];
 	char peers[SURVEY_PEERS_MAX]; /* remote hosts of replconninfo1..8 */
+	/* The server is a primary whose unlogged tables are known to be empty.
+	 */
+	bool has_no_unlogged_rows;
 	/*
 	 * wal_keep_segments without WAL_HOLD_FILES, at most UINT16_MAX; 0:
 	 * unknown. Not sent to other nodes.

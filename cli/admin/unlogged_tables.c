@@ -7,6 +7,9 @@
 #include <unistd.h>
 
 #include "cli/cluster/cib.h"
+#include "cli/cluster/selection.h"
+#include "cli/cluster/status_lookup.h"
+#include "cli/follow.h"
 #include "cli/remote/remote.h"
 #include "cli/terminal/language.h"
 #include "gauss/files/unlogged_files.h"
@@ -158,6 +161,26 @@ const struct envelope_command unlogged_tables_command = {
 	.serve = serve_search,
 };
 
+/* Returns true if the node's keeper has just found all unlogged tables empty.
+ */
+static bool
+is_reported_empty(const char *resource, const char *name)
+{
+	const struct status_node *node;
+	struct selection selection;
+	struct why why;
+	bool is_empty;
+
+	follow_surveys(resource);
+	if (!selection_open(resource, &selection, &why))
+		return false;
+	node = status_lookup_node(selection.database, name);
+	is_empty = status_lookup_is_online(node) &&
+		   status_lookup_answers(node) && node->no_unlogged_rows;
+	selection_close(&selection);
+	return is_empty;
+}
+
 /* Returns false if the search is incomplete. It may have found tables anyway.
  * Sets *ret_is_old if the node's GaussHA cannot search. */
 static bool
@@ -172,7 +195,8 @@ search_node(const char *resource, const char *name, const char **ret_tables,
 
 	*ret_tables = "";
 	if (geteuid() != 0)
-		return why_fail(why, "only root may; run this as root");
+		return is_reported_empty(resource, name) ||
+		       why_fail(why, "only root may; run this as root");
 	(void)settings_read(&corosync);
 	remote_list(&corosync, &nodes);
 	node = remote_find(&nodes, name);

@@ -113,6 +113,7 @@ static const struct json_row node_rows[] = {
 	JSON_VALUE_ROW(status_node, waits_for_restart),
 	JSON_VALUE_ROW(status_node, lowers_locks),
 	JSON_VALUE_ROW(status_node, read_only),
+	JSON_VALUE_ROW(status_node, no_unlogged_rows),
 	JSON_VALUE_ROW(status_node, replay_paused),
 	JSON_VALUE_ROW(status_node, replay_age_ms),
 	JSON_VALUE_ROW(status_node, disk_percent),

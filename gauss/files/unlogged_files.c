@@ -33,7 +33,8 @@ struct file_pass {
 	bool is_lenient;
 	bool has_changed; /* the present directory must be flushed */
 	bool has_user_relation;
-	bool is_saved; /* the saved files are complete */
+	bool is_saved;          /* the saved files are complete */
+	struct moment deadline; /* of unlogged_files_are_empty() */
 };
 
 static bool
@@ -243,6 +244,34 @@ unlogged_files_exist(const struct instance *instance)
 
 	(void)run_pass(&pass, NULL);
 	return pass.has_user_relation;
+}
+
+/* An empty table or index is no larger than its init fork. */
+static bool
+is_without_rows(struct file_pass *pass, int directory, const char *name)
+{
+	char main_fork[NAME_MAX + 1];
+	struct stat empty, present;
+
+	if (moment_left_ms(pass->deadline, moment_now()) == 0)
+		return false;
+	if (!is_init_fork(name) || strtoul(name, NULL, 10) < FIRST_USER_OID)
+		return true;
+	snprintf(main_fork, sizeof(main_fork), "%.*s",
+	    (int)strspn(name, DIGITS), name);
+	return fstatat(directory, name, &empty, 0) == 0 &&
+	       fstatat(directory, main_fork, &present, 0) == 0 &&
+	       present.st_size <= empty.st_size;
+}
+
+bool
+unlogged_files_are_empty(
+    const struct instance *instance, struct moment deadline)
+{
+	struct file_pass pass = { instance, is_without_rows,
+		.deadline = deadline };
+
+	return run_pass(&pass, NULL);
 }
 
 struct lsn

@@ -19,6 +19,7 @@
 #include <stdbool.h>
 
 #include "gauss/lsn.h"
+#include "lib/moment.h"
 
 struct instance;
 struct why;
@@ -26,6 +27,11 @@ struct why;
 /* Returns true if users have unlogged relations, with or without rows.
  * openGauss's own do not count. */
 bool unlogged_files_exist(const struct instance *instance);
+
+/* Returns true if the files prove that no unlogged table of a user has rows.
+ * Returns false if not all of them can be examined before the deadline. */
+bool unlogged_files_are_empty(
+    const struct instance *instance, struct moment deadline);
 
 /* Returns the end of the WAL to which the saved files belong; 0 if there are
  * none. */

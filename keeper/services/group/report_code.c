@@ -238,6 +238,8 @@ static const struct field last_fields[] = {
 	{ NULL, NUMBER(tls.validity, 1), .is_optional = true },
 	{ NULL, NUMBER(tls.days_left, 1), .is_optional = true },
 	{ NULL, NUMBER(tls.plain_line, 4), .is_optional = true },
+	{ "no_unlogged_rows", FLAG(survey.has_no_unlogged_rows),
+	    .is_optional = true },
 	{ FIELD_END },
 };
 

@@ -86,6 +86,7 @@ check_survey(struct survey *survey)
 	untrusted_read_flag(&survey->is_read_only);
 	untrusted_read_flag(&survey->has_write_stop);
 	untrusted_read_flag(&survey->has_kept_copy);
+	untrusted_read_flag(&survey->has_no_unlogged_rows);
 	untrusted_read_flag(&survey->lowers_locks);
 	untrusted_read_flag(&survey->is_replay_paused);
 	untrusted_read_flag(&survey->has_more_channels);

@@ -62,6 +62,13 @@ class Unlogged(Bed):
         self.assertEqual(done.stderr, "")
         self.assertIn("and nothing would be lost", done.stdout)
 
+    def step_a_member_of_haclient_needs_no_consent_without_rows(self):
+        self.assertEqual(self.gaussha("switchover", "--to", self.standby, user="hacluster").stderr, "")
+        self.primary, self.standby = self.standby, self.primary
+        self.stage.wait_whole(180)
+        self.stage.wait(self.stage.all_standbys_count, 120, "both standbys count")
+        self.stage.wait(self.stage.all_have_scores, 60, "both standbys may be promoted")
+
     def step_a_column_store_is_named_only_with_rows(self):
         if database.is_double(self.lab):
             return  # The stand-in has none.

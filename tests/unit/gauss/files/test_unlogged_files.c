@@ -94,6 +94,29 @@ a_start_repairs_an_interrupted_step(void)
 	scratch_drop(&scratch);
 }
 
-CHECK_CASES(a_promotion_gets_every_file_and_sees_no_init_fork,
+static bool
+are_empty(int64_t within_ms)
+{
+	return unlogged_files_are_empty(
+	    &instance, moment_after(moment_now(), within_ms));
+}
+
+static void
+only_a_complete_search_proves_the_tables_empty(void)
+{
+	begin();
+	CHECK(!are_empty(60000)); /* the tables' files are missing */
+	shell("touch base/1/16384 " SPACE
+	      "dn/1/16384; cd base/1; echo own >9000; "
+	      "echo index >16390; cp 16390 16390_init; echo logged >163840");
+	CHECK(are_empty(60000));
+	CHECK(!are_empty(0));
+	shell("echo rows >" SPACE "dn/1/16384");
+	CHECK(!are_empty(60000));
+	scratch_drop(&scratch);
+}
+
+CHECK_CASES(only_a_complete_search_proves_the_tables_empty,
+    a_promotion_gets_every_file_and_sees_no_init_fork,
     a_standby_that_has_moved_on_keeps_nothing,
     a_start_repairs_an_interrupted_step)
