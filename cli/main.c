@@ -21,6 +21,7 @@
 #include "cli/terminal/progress.h"
 #include "lib/clean_environment.h"
 #include "lib/why.h"
+#include "protocol/remote_command.h"
 
 static const struct subcommand subcommands[] = {
 	{ "prepare", NULL,
@@ -434,8 +435,8 @@ run_command(int argc, char **argv)
 		printf("gaussha %s\n", GAUSSHA_VERSION);
 		return 0;
 	}
-	if (remote_server_has(argv[1]))
-		return remote_server_run(argv[1]);
+	if (strcmp(argv[1], REMOTE_COMMAND_SUBCOMMAND) == 0)
+		return remote_server_run();
 	subcommand = find(argv[1]);
 	if (subcommand != NULL)
 		return dispatch(subcommand, argc - 2, argv + 2);
@@ -458,7 +459,7 @@ main(int argc, char **argv)
 	progress_init();
 	interrupt_catch();
 	if (!cluster_lock_is_inherited() &&
-	    (argc < 2 || !remote_server_has(argv[1])))
+	    (argc < 2 || strcmp(argv[1], REMOTE_COMMAND_SUBCOMMAND) != 0))
 		unfinished_init(argc, argv);
 	status = run_command(argc, argv);
 	if (status != 0 && arguments_find_full_width(argc - 1, argv + 1, &why))

@@ -14,21 +14,7 @@
 
 #define OUTPUT_MAX ((size_t)4 * 1024 * 1024)
 
-static const struct {
-	const char *argv[8];
-	int64_t timeout_ms;
-} commands[] = {
-	[REMOTE_COMMAND_CHECK] = { { "gaussha", "check", "--local", "--json" },
-	    120000 },
-	[REMOTE_COMMAND_UPGRADE_REPORT] = { { "gaussha", "upgrade-node" },
-	    30000 },
-	[REMOTE_COMMAND_UPGRADE_TASK] = { { "gaussha", "upgrade-node" },
-	    14400000 },
-	[REMOTE_COMMAND_SETTINGS] = { { "gaussha", "settings-part" }, 120000 },
-	[REMOTE_COMMAND_SETTINGS_LIST] = { { "gaussha", "settings-part" },
-	    8000 },
-	[REMOTE_COMMAND_TOLERATE] = { { "gaussha", "tolerate-part" }, 90000 },
-};
+#define CHECK_MS 120000
 
 /*
  * The call is appended to the packet SILENT_KEEPER_KIND_HERE, by which a keeper
@@ -65,9 +51,7 @@ remote_command_timeout_ms(uint32_t command)
 {
 	if (command / REMOTE_COMMAND_ENVELOPE == 1)
 		return (int64_t)(command % REMOTE_COMMAND_ENVELOPE) * 1000;
-	return command < sizeof(commands) / sizeof(commands[0])
-		   ? commands[command].timeout_ms
-		   : 0;
+	return command == REMOTE_COMMAND_CHECK ? CHECK_MS : 0;
 }
 
 static int
@@ -109,6 +93,8 @@ remote_command_run(
 {
 	static const char *const envelope[] = { "gaussha",
 		REMOTE_COMMAND_SUBCOMMAND, NULL };
+	static const char *const check[] = { "gaussha", "check", "--local",
+		"--json", NULL };
 	int64_t timeout_ms = remote_command_timeout_ms(command);
 	struct run tool = { .ends_descendants = true };
 	int fd;
@@ -118,8 +104,7 @@ remote_command_run(
 		    GAUSSHA_VERSION);
 		return -1;
 	}
-	tool.argv = command >= REMOTE_COMMAND_ENVELOPE ? envelope
-						       : commands[command].argv;
+	tool.argv = command >= REMOTE_COMMAND_ENVELOPE ? envelope : check;
 	tool.deadline = moment_after(moment_now(), timeout_ms);
 	tool.input_fd = make_file(input, ninput, why);
 	if (tool.input_fd < 0)

@@ -25,15 +25,7 @@ struct wire_packet;
  */
 enum remote_command {
 	REMOTE_COMMAND_CHECK,
-	/*
-	 * The next five are used only if the sender or the receiver runs
-	 * GaussHA 0.6.0.
-	 */
-	REMOTE_COMMAND_UPGRADE_REPORT,
-	REMOTE_COMMAND_UPGRADE_TASK,
-	REMOTE_COMMAND_SETTINGS,
-	REMOTE_COMMAND_SETTINGS_LIST, /* with a short timeout */
-	REMOTE_COMMAND_TOLERATE,
+	/* The numbers 1 to 5 must not be used again. */
 	/*
 	 * Runs the command that is named in the input. The sender adds the
 	 * timeout in seconds to this number. Since 0.7.0.
@@ -44,10 +36,7 @@ enum remote_command {
 /* The subcommand of gaussha that REMOTE_COMMAND_ENVELOPE starts. */
 #define REMOTE_COMMAND_SUBCOMMAND "envelope"
 
-/*
- * A keeper's error message for a command number that it does not know contains
- * these words. GaussHA 0.6.0 answers REMOTE_COMMAND_ENVELOPE so.
- */
+/* The error message for an unknown command contains these words. */
 #define REMOTE_COMMAND_UNKNOWN "does not have this command"
 
 /*

@@ -22,10 +22,6 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* The first release whose keepers report all settings that need a restart.
- * Earlier ones compare only numbers and Booleans with postgresql.conf. */
-#define REPORTS_ALL_SETTINGS "0.7.0"
-
 static const struct restart_server *
 find_server(const struct restart_plan *plan, const char *node)
 {
@@ -48,11 +44,11 @@ has_waiting_settings(const struct status_node *node)
 	       node->started_without[0] != '\0';
 }
 
+/* Returns true if the keeper has not compared the server with its files yet. */
 static bool
 may_hide_settings(const struct status_node *node)
 {
-	return !node->has.waits_for_restart ||
-	       status_lookup_is_older(node, REPORTS_ALL_SETTINGS);
+	return !node->has.waits_for_restart;
 }
 
 static bool

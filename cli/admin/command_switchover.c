@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/admin/command_switchover.h"
-
+/* command_switchover.c - gaussha switchover, which moves the primary. */
 #include <inttypes.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -21,39 +20,6 @@
 #include "cli/terminal/progress.h"
 #include "lib/why.h"
 #include "protocol/keeper_calls.h"
-
-/*
- * The error names the node with the oldest keeper, because newer keepers do not
- * report support for --wait (can_drain) either while a keeper of 0.1.0 is in
- * the cluster.
- */
-bool
-switchover_drain_is_supported(
-    const struct status_database *database, struct why *why)
-{
-	const struct status_node *oldest = NULL;
-
-	for (const struct status_node *node = database->nodes; node != NULL;
-	     node = node->next)
-		if (status_lookup_is_online(node) && !node->can_drain &&
-		    (oldest == NULL ||
-			status_lookup_is_older(node, oldest->version)))
-			oldest = node;
-	if (oldest == NULL)
-		return true;
-	return why_fail(why,
-	    "--wait needs GaussHA 0.5.0 on all nodes, but the keeper of %.64s is %.16s: upgrade it, or switch over without --wait",
-	    oldest->name, oldest->version);
-}
-
-int64_t
-switchover_drain_count(const struct status_database *database)
-{
-	const struct status_node *primary = status_lookup_primary(database);
-
-	return primary != NULL && primary->has.draining ? primary->draining
-							: -1;
-}
 
 /*
  * With --wait, the command stops new writes, waits for running transactions,
@@ -99,9 +65,13 @@ poll_drain(struct drain_wait *wait, struct why *why)
 
 	wait->count = -1;
 	if (selection_open(wait->selection->name, &now, why)) {
+		const struct status_node *primary =
+		    status_lookup_primary(now.database);
+
 		term = now.database->record.term;
-		wait->count = switchover_drain_count(now.database);
-		if (status_lookup_primary(now.database) != NULL)
+		if (primary != NULL && primary->has.draining)
+			wait->count = primary->draining;
+		if (primary != NULL)
 			wait->seen_at = moment_now();
 		why_set(why,
 		    "the primary was lost during the wait: see gaussha status");
@@ -319,9 +289,6 @@ describe(void *context, const struct driver_attempt *attempt,
 
 	(void)step;
 	question->unapplied = NULL;
-	if (drains(switchover->arguments) &&
-	    !switchover_drain_is_supported(selection->database, why))
-		return false;
 	if (!attempt->applies)
 		return dry_run(selection, to, why);
 	return primary_move_makes_sense(selection, to, why) &&

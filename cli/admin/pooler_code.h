@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * pooler_code.h - encodes what a command with --pooler sends to its guard
- * processes, which resume the poolers if the command dies. Pure. Since 0.7.0.
+ * processes, which resume the poolers if the command dies. Pure.
  */
 #ifndef CLI_ADMIN_POOLER_CODE_H
 #define CLI_ADMIN_POOLER_CODE_H

@@ -306,10 +306,8 @@ primary_move_try(
 		return NULL;
 	answer = ask_keeper(
 	    selection, REQUEST_SWITCHOVER_TRIAL, to, "switchover", why);
-	if (answer == NULL)
+	if (answer == NULL || answer->kind != ANSWER_DONE)
 		return NULL;
-	if (answer->kind != ANSWER_DONE) /* a keeper before 0.8.0 */
-		return primary_move_target(selection, to, why);
 	return answer->around.primary[0] == '\0'
 		   ? NULL
 		   : status_lookup_node(

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/tolerate_node.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "cli/admin/corosync_change.h"
@@ -153,70 +151,10 @@ serve_part(const void *arguments, struct json *data, struct why *why)
 	return add_state(data, why);
 }
 
-/*
- * Formats the request as GaussHA 0.6.0 does: "VERB SECONDS". In that format the
- * reply is "tolerance" and the three numbers of struct tolerate_state, or the
- * reason for a failure.
- */
-
-static void
-format_legacy_request(const void *arguments, char *text, size_t size)
-{
-	const struct tolerate_request *request = arguments;
-
-	snprintf(
-	    text, size, "%s %u\n", request->verb, (unsigned)request->seconds);
-}
-
-static bool
-parse_legacy_request(char *text, void *arguments)
-{
-	struct tolerate_request *request = arguments;
-
-	request->verb = strsep(&text, " ");
-	if (text == NULL)
-		return false;
-	request->seconds = strtol(text, NULL, 10);
-	return true;
-}
-
-static void
-print_legacy_reply(const void *data, const struct why *failure)
-{
-	const struct tolerate_state *state = data;
-
-	if (failure != NULL)
-		puts(failure->text);
-	else
-		printf("tolerance %u %u %u\n", (unsigned)state->file_s,
-		    (unsigned)state->corosync_s, (unsigned)state->keeper_s);
-}
-
-static bool
-parse_legacy_reply(
-    char *output, int exit_status, struct json *data, struct why *why)
-{
-	const char *line = strstr(output, "tolerance ");
-	unsigned file_s, corosync_s, keeper_s;
-
-	if (exit_status != 0 || line == NULL ||
-	    sscanf(line, "tolerance %3u %3u %3u", &file_s, &corosync_s,
-		&keeper_s) != 3)
-		return why_fail(why, "%s", strsep(&output, "\n"));
-	envelope_add_members(data, &state_table,
-	    &(struct tolerate_state){ file_s, corosync_s, keeper_s });
-	return true;
-}
-
-static const struct envelope_legacy legacy = { "tolerate-part",
-	REMOTE_COMMAND_TOLERATE, format_legacy_request, parse_legacy_request,
-	print_legacy_reply, parse_legacy_reply };
-
 const struct envelope_command tolerate_node_command = {
 	.name = "tolerate",
 	.timeout_s = 90,
 	.arguments = &request_table,
 	.data = &state_table,
 	.serve = serve_part,
-	.legacy = &legacy,
 };

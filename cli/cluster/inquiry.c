@@ -53,8 +53,7 @@ explain_denial(struct why *why)
 
 /*
  * Users other than root first try the keeper's read-only sockets. If that fails
- * they send a request, which members of the group haclient may do. The socket
- * for the status exists since 0.5.0, and the one for the history since 0.6.0.
+ * they send a request, which members of the group haclient may do.
  */
 bool
 inquiry_text(enum request_kind kind, const char *database,

@@ -105,7 +105,6 @@ static const struct json_row node_rows[] = {
 	JSON_VALUE_ROW(status_node, has_grant),
 	JSON_VALUE_ROW(status_node, never_promoted),
 	JSON_VALUE_ROW(status_node, promoted_last),
-	JSON_VALUE_ROW(status_node, can_drain),
 	JSON_VALUE_ROW(status_node, draining),
 	JSON_VALUE_ROW(status_node, task),
 	JSON_VALUE_ROW(status_node, survey),
@@ -143,8 +142,6 @@ static const struct json_row view_rows[] = {
 	JSON_LIST_ROW(status_view, group, status_id),
 	JSON_VALUE_ROW(status_view, keepers),
 	JSON_VALUE_ROW(status_view, device_votes),
-	JSON_VALUE_ROW(status_view, not_exclusive),
-	JSON_VALUE_ROW(status_view, lost_packets),
 	JSON_VALUE_ROW(status_view, taken_out),
 };
 static const struct json_table status_view_table =
@@ -218,13 +215,6 @@ static const struct json_row watchdog_rows[] = {
 static const struct json_table status_watchdog_table =
     JSON_TABLE(status_watchdog, watchdog_rows);
 
-static const struct json_row lost_monitor_rows[] = {
-	JSON_VALUE_ROW(status_lost_monitor, node),
-	JSON_VALUE_ROW(status_lost_monitor, why),
-};
-static const struct json_table status_lost_monitor_table =
-    JSON_TABLE(status_lost_monitor, lost_monitor_rows);
-
 static const struct json_row loss_limit_rows[] = {
 	JSON_VALUE_ROW(status_loss_limit, max_lag_bytes),
 	JSON_VALUE_ROW(status_loss_limit, would_lose),
@@ -258,23 +248,15 @@ static const struct json_table status_metadatabase_table =
 static const struct json_row wal_rows[] = {
 	JSON_VALUE_ROW(status_wal, slot_mb),
 	JSON_VALUE_ROW(status_wal, full_in_s),
-	JSON_LIST_ROW(status_wal, warnings, status_warning),
 	JSON_HAS_ROW(status_wal, full_in_s),
 };
 static const struct json_table status_wal_table =
     JSON_TABLE(status_wal, wal_rows);
 
-static const struct json_row content_rows[] = {
-	JSON_LIST_ROW(status_content, warnings, status_warning),
-};
-static const struct json_table status_content_table =
-    JSON_TABLE(status_content, content_rows);
-
 static const struct json_row service_rows[] = {
 	JSON_VALUE_ROW(status_service, sentence),
 	JSON_VALUE_ROW(status_service, writes_waiting_s),
 	JSON_VALUE_ROW(status_service, ports_unreachable),
-	JSON_LIST_ROW(status_service, warnings, status_warning),
 	JSON_HAS_ROW(status_service, writes_waiting_s),
 };
 static const struct json_table status_service_table =
@@ -331,20 +313,17 @@ static const struct json_row database_rows[] = {
 	JSON_OBJECT_ROW(status_database, outlook, status_outlook),
 	JSON_OBJECT_ROW(status_database, silence, status_silence),
 	JSON_OBJECT_ROW(status_database, watchdog, status_watchdog),
-	JSON_OBJECT_ROW(status_database, lost_monitor, status_lost_monitor),
 	JSON_OBJECT_ROW(status_database, loss_limit, status_loss_limit),
 	JSON_OBJECT_ROW(status_database, last_loss, status_last_loss),
 	JSON_OBJECT_ROW(status_database, metadatabase, status_metadatabase),
 	JSON_OBJECT_ROW(status_database, backup, status_backup),
 	JSON_OBJECT_ROW(status_database, wal, status_wal),
-	JSON_OBJECT_ROW(status_database, content, status_content),
 	JSON_OBJECT_ROW(status_database, service, status_service),
 	JSON_OBJECT_ROW(status_database, region, status_region),
 	JSON_LIST_ROW(status_database, findings, status_finding),
 	JSON_LIST_ROW(status_database, remarks, status_text),
 	JSON_LIST_ROW(status_database, virtual_ips, status_text),
 	JSON_HAS_ROW(status_database, wish),
-	JSON_HAS_ROW(status_database, lost_monitor),
 	JSON_HAS_ROW(status_database, loss_limit),
 	JSON_HAS_ROW(status_database, last_loss),
 	JSON_HAS_ROW(status_database, metadatabase),

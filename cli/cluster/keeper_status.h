@@ -111,7 +111,6 @@ struct status_node {
 	const char *objection; /* why the node could not be promoted, or "" */
 	const char *unlike_primary;
 	bool has_grant, never_promoted, promoted_last;
-	bool can_drain;
 	/*
 	 * The number of running transactions that gaussha switchover --wait
 	 * still waits for.
@@ -144,8 +143,6 @@ struct status_view {
 	const struct status_id *group; /* node ids of the connected keepers */
 	int64_t keepers;               /* how many keepers are configured */
 	int64_t device_votes;
-	/* Descriptions of problems with the quorum and the network, or "". */
-	const char *not_exclusive, *lost_packets;
 	const char *taken_out; /* why this node was removed, or "" */
 };
 
@@ -213,10 +210,6 @@ struct status_watchdog {
 	const char *why;
 };
 
-struct status_lost_monitor {
-	const char *node, *why;
-};
-
 struct status_loss_limit {
 	int64_t max_lag_bytes;
 	bool would_lose;
@@ -239,20 +232,14 @@ struct status_metadatabase {
 
 struct status_wal {
 	int64_t slot_mb, full_in_s;
-	const struct status_warning *warnings;
 	struct {
 		bool full_in_s;
 	} has;
 };
 
-struct status_content {
-	const struct status_warning *warnings;
-};
-
 struct status_service {
 	const char *sentence; /* why commits wait, or "" */
 	int64_t writes_waiting_s, ports_unreachable;
-	const struct status_warning *warnings;
 	struct {
 		bool writes_waiting_s;
 	} has;
@@ -308,13 +295,11 @@ struct status_database {
 	struct status_outlook outlook;
 	struct status_silence silence;
 	struct status_watchdog watchdog;
-	struct status_lost_monitor lost_monitor;
 	struct status_loss_limit loss_limit;
 	struct status_last_loss last_loss;
 	struct status_metadatabase metadatabase;
 	struct status_backup backup;
 	struct status_wal wal;
-	struct status_content content;
 	struct status_service service;
 	struct status_region region;
 	const struct status_finding *findings;
@@ -323,9 +308,9 @@ struct status_database {
 	struct {
 		/* The key is sent while a switchover is in progress. */
 		bool wish;
-		bool lost_monitor, loss_limit, last_loss, metadatabase, backup;
+		bool loss_limit, last_loss, metadatabase, backup;
 		bool wal, service, region, silence;
-		bool findings, retains_peer; /* keys sent since GaussHA 0.7.0 */
+		bool findings, retains_peer;
 	} has;
 };
 

@@ -46,7 +46,7 @@ bool status_lookup_is_online(const struct status_node *node);
 
 /*
  * Returns true if some keeper has not sent a report since a keeper last joined
- * or left. Keepers before 0.5.0 take up to half a second to do so.
+ * or left.
  */
 bool status_lookup_awaits_reports(const struct status_database *database);
 

@@ -13,7 +13,6 @@
 #include <unistd.h>
 
 #include "cli/cluster/corosync_settings.h"
-#include "cli/cluster/inquiry.h"
 #include "cli/remote/remote.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/progress.h"
@@ -23,7 +22,7 @@
 /*
  * The lock file. The length of the locked byte range encodes the enum
  * lock_state. The file's content names the holder, and is valid only in state
- * IS_HELD. GaussHA 0.6.0 locks the whole file and writes nothing to it.
+ * IS_HELD.
  */
 #define PATH OWN_DIRECTORY_RUN "/nodes.lock"
 /*
@@ -50,7 +49,7 @@ struct lock_holder {
 	int64_t state;
 	/*
 	 * The lock holder's process id, start time and command. They are zero
-	 * or empty if unknown, as for a command of GaussHA 0.6.0.
+	 * or empty if unknown.
 	 */
 	int64_t pid, since_s;
 	const char *command;
@@ -182,51 +181,6 @@ describe(const struct lock_holder *holder, const char *node, struct why *why)
 		    holder->command, (long long)holder->pid, when, node);
 }
 
-struct old_report {
-	bool busy;
-};
-
-static const struct json_row old_report_rows[] = {
-	JSON_VALUE_ROW(old_report, busy),
-};
-static const struct json_table old_report_table =
-    JSON_TABLE(old_report, old_report_rows);
-
-/*
- * Returns true if a node with GaussHA 0.6.0 has its lock taken. That version
- * shows its lock only in its report for gaussha upgrade.
- */
-static bool
-is_old_node_busy(struct remote_node *node)
-{
-	struct old_report report = { .busy = false };
-	struct keeper_status status;
-	static char request[128];
-	struct why why;
-
-	if (!inquiry_status("", &status, &why))
-		return false;
-	snprintf(request, sizeof(request), "report %.63s\n",
-	    status.databases != NULL ? status.databases->name : "");
-	keeper_status_free(&status);
-	remote_start(node, REMOTE_COMMAND_UPGRADE_REPORT, request);
-	if (remote_finish(node) && node->exit_status == 0)
-		json_table_free(json_table_parse(
-		    node->output, &old_report_table, &report, &why));
-	return report.busy;
-}
-
-static struct lock_holder
-receive_holder(struct remote_node *node)
-{
-	if (remote_receive(node))
-		return *(const struct lock_holder *)node->data;
-	return (struct lock_holder){ .command = "",
-		.state = node->state == REMOTE_TOO_OLD && is_old_node_busy(node)
-			     ? IS_HELD
-			     : IS_FREE };
-}
-
 /*
  * Queries the other nodes' locks. Returns the highest enum lock_state among
  * them, and describes that lock's holder in *why.
@@ -245,12 +199,13 @@ ask_others(struct why *why)
 		remote_send(&nodes.others[i], &cluster_lock_command, NULL);
 	for (unsigned i = 0; i < nodes.n; i++) {
 		struct remote_node *node = &nodes.others[i];
-		const struct lock_holder holder = receive_holder(node);
+		const struct lock_holder *holder =
+		    remote_receive(node) ? node->data : NULL;
 
-		if (holder.state <= highest)
+		if (holder == NULL || holder->state <= highest)
 			continue;
-		highest = holder.state == IS_WANTED ? IS_WANTED : IS_HELD;
-		describe(&holder, node->name, why);
+		highest = holder->state == IS_WANTED ? IS_WANTED : IS_HELD;
+		describe(holder, node->name, why);
 	}
 	return highest;
 }

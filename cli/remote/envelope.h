@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * envelope.h - encodes a command for another node, and its reply.  Pure.  Since
- * 0.7.0.
+ * envelope.h - encodes a command for another node, and its reply.  Pure.
  *
  *   {"command":"tolerate","arguments":{"verb":"show","seconds":30}}
  *   {"data":{"file_s":2},"result":"done","reason":""}
@@ -39,32 +38,6 @@ struct envelope_command {
 	 */
 	bool (*serve)(
 	    const void *arguments, struct json *data, struct why *why);
-	/*
-	 * The command's format in GaussHA 0.6.0; NULL if that version lacks it.
-	 */
-	const struct envelope_legacy *legacy;
-};
-
-/* Converts to and from the format of 0.6.0, in which each command was a
- * subcommand of gaussha with separate formats for its input and output. */
-struct envelope_legacy {
-	const char *subcommand;
-	enum remote_command number;
-	void (*format_request)(const void *arguments, char *text, size_t size);
-	/*
-	 * Parses a request of 0.6.0. Returns false if the text is invalid, or
-	 * is a request for another command. *arguments is zeroed beforehand,
-	 * and its members may point into the text.
-	 */
-	bool (*parse_request)(char *text, void *arguments);
-	/* Prints the reply to stdout. failure is NULL after a success. */
-	void (*print_reply)(const void *data, const struct why *failure);
-	/*
-	 * Parses a reply in the format of 0.6.0. Returns true if serve() has
-	 * succeeded on the other node.
-	 */
-	bool (*parse_reply)(
-	    char *output, int exit_status, struct json *data, struct why *why);
 };
 
 enum envelope_result {

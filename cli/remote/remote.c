@@ -217,30 +217,28 @@ remote_send(struct remote_node *node, const struct envelope_command *command,
 	if (fits && language_wanted() != NULL)
 		envelope_add_language(text, sizeof(text), language_wanted());
 	free(node->request);
-	free(node->legacy_request);
 	node->request = strdup(text);
-	if (fits && command->legacy != NULL)
-		command->legacy->format_request(arguments, text, sizeof(text));
-	node->legacy_request = strdup(text);
 	node->sent = command;
 	node->data = NULL;
 	node->state = REMOTE_NOT_SENT;
 	if (!fits)
 		why_set(&node->why, "the request is too long, or is not UTF-8");
-	else if (node->request == NULL || node->legacy_request == NULL)
+	else if (node->request == NULL)
 		why_set(&node->why, "out of memory");
 	else
 		remote_start(node, REMOTE_COMMAND_ENVELOPE + command->timeout_s,
 		    node->request);
 }
 
-static bool
-read_reply(struct remote_node *node, const char *output)
+bool
+remote_receive(struct remote_node *node)
 {
 	struct envelope *reply = &node->reply;
 
+	if (!remote_finish(node))
+		return false;
 	if (!envelope_parse_reply(
-		output, node->sent->data, reply, &node->why)) {
+		node->output, node->sent->data, reply, &node->why)) {
 		node->state = REMOTE_FAILED;
 		return false;
 	}
@@ -250,36 +248,6 @@ read_reply(struct remote_node *node, const char *output)
 	else
 		node->data = reply->body;
 	return reply->result == ENVELOPE_DONE;
-}
-
-static bool
-ask_as_legacy(struct remote_node *node)
-{
-	const struct envelope_legacy *legacy = node->sent->legacy;
-	static char text[ENVELOPE_REPLY_MAX];
-	struct json reply = envelope_begin_reply(text, sizeof(text));
-	struct why why = { "" };
-	bool ok;
-
-	remote_start(node, legacy->number, node->legacy_request);
-	if (!remote_finish(node))
-		return false;
-	ok = legacy->parse_reply(node->output, node->exit_status, &reply, &why);
-	envelope_end_reply(
-	    &reply, ok ? ENVELOPE_DONE : ENVELOPE_FAILED, why.text);
-	return read_reply(node, text);
-}
-
-bool
-remote_receive(struct remote_node *node)
-{
-	if (remote_finish(node))
-		return read_reply(node, node->output);
-	if (node->state != REMOTE_FAILED ||
-	    strstr(node->why.text, REMOTE_COMMAND_UNKNOWN) == NULL)
-		return false;
-	node->state = REMOTE_TOO_OLD;
-	return node->sent->legacy != NULL && ask_as_legacy(node);
 }
 
 bool

@@ -39,7 +39,7 @@ struct remote_node {
 	uint32_t command;
 	const char *input;
 	const struct envelope_command *sent;
-	char *request, *legacy_request;
+	char *request;
 	struct envelope reply;
 	struct moment deadline;
 	struct part_transfer transfer;

@@ -6,8 +6,7 @@
  * As text, a change is one line that needs no quoting in XML. Each item is
  * "set|add|remove PREVIOUS POSITION TEXT;", with %XX for special bytes. A
  * setting that is reset to its default is encoded with the default value and
- * the position 1. GaussHA 0.6.0 ignores a setting's position, so it writes that
- * value instead of removing the line.
+ * the position 1.
  */
 #ifndef CLI_SETTINGS_CHANGE_H
 #define CLI_SETTINGS_CHANGE_H
@@ -111,8 +110,7 @@ bool decide_change_rule(const struct change *change,
 /*
  * Returns true if this text of postgresql.conf already has every setting of the
  * change. A reset to the default also counts if the file states the default
- * value: GaussHA 0.6.0 writes that value instead of removing the line, and
- * openGauss copies the primary's file to the standbys.
+ * value, because openGauss copies the primary's file to the standbys.
  */
 bool decide_change_is_in_effect(const struct change *change, const char *conf);
 

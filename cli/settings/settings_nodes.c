@@ -66,10 +66,6 @@ receive_reply(struct settings_node *node)
 		node->timing = TIMING_LATER;
 	else if (node->reply->is_never)
 		node->timing = TIMING_NEVER;
-	else if (remote->state == REMOTE_TOO_OLD)
-		why_set(&node->failure,
-		    "%s runs a GaussHA before 0.6.0: upgrade it first, or use gs_guc on every node",
-		    remote->name);
 	else if (remote->state != REMOTE_DONE)
 		why_set(&node->failure, "%s has not replied: %s", remote->name,
 		    remote->why.text);

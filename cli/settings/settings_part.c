@@ -848,7 +848,7 @@ serve_list(const void *arguments, struct json *data, struct why *why)
 	if (!local_change_read(local, "postgresql.conf", why) ||
 	    !local_change_read(local, "pg_hba.conf", why))
 		return false;
-	json_flag(data, "is_whole", true);
+	json_flag(data, "is_whole", true); /* 0.8.0 expects it */
 	list_settings(local, data);
 	settings_reply_add_text(data, "rules", collect_rules(local, false));
 	settings_reply_add_text(
@@ -857,9 +857,8 @@ serve_list(const void *arguments, struct json *data, struct why *why)
 }
 
 const struct envelope_command settings_part_change = { "settings-change",
-	CHANGE_S, &settings_request_table, &settings_reply_table, serve_change,
-	&settings_change_legacy };
+	CHANGE_S, &settings_request_table, &settings_reply_table,
+	serve_change };
 
 const struct envelope_command settings_part_list = { "settings-list", LIST_S,
-	&settings_request_table, &settings_reply_table, serve_list,
-	&settings_list_legacy };
+	&settings_request_table, &settings_reply_table, serve_list };

@@ -4,8 +4,7 @@
  * reply.  Pure.
  *
  * The files may be in any encoding, so their texts travel with %XX for special
- * bytes.  0.6.0 sends "VERB DATABASE NODE" and the change in a second line, and
- * replies with lines of the form "KEY TEXT" or "KEY:NAME TEXT".
+ * bytes.
  */
 #ifndef CLI_SETTINGS_SETTINGS_REPLY_H
 #define CLI_SETTINGS_SETTINGS_REPLY_H
@@ -62,22 +61,12 @@ struct settings_reply {
 	int64_t position;
 	const char *rivals;
 
-	/*
-	 * These members are set in the reply to "list". "is_whole" is false for
-	 * GaussHA 0.6.0, which reports only the defaults, and the settings and
-	 * rules that all nodes should share.
-	 */
-	bool is_whole;
-	/*
-	 * All rules of pg_hba.conf, and those that all nodes should have. Each
-	 * rule ends with a newline.
-	 */
+	/* In the reply to "list": all rules of pg_hba.conf, and those that all
+	 * nodes should have. Each rule ends with a newline. */
 	const char *rules, *shared_rules;
 };
 
 extern const struct json_table settings_request_table, settings_reply_table;
-extern const struct envelope_legacy settings_change_legacy,
-    settings_list_legacy;
 
 /* An empty reply, used for a node that has sent none. */
 extern const struct settings_reply settings_reply_none;

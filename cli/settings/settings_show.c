@@ -106,21 +106,16 @@ print_files(const struct settings_node *node,
     const struct written_setting *written, FILE *out)
 {
 	const char *reason =
-	    !node->reply->is_whole
-		? _("its GaussHA 0.6.0 does not report the value in force")
-	    : node->reply->shown == NULL
+	    node->reply->shown == NULL
 		? _("its server does not answer")
 		: _("its server does not show the value in force");
 
 	if (written != NULL)
 		output_line_format(out, "  %s has '%s' in %s; %s", node->name,
 		    written->value, file_of(written), reason);
-	else if (node->reply->is_whole)
-		output_line_format(
-		    out, "  %s has no line for it; %s", node->name, reason);
 	else
 		output_line_format(
-		    out, "  %s is unknown: %s", node->name, reason);
+		    out, "  %s has no line for it; %s", node->name, reason);
 }
 
 static void
@@ -163,20 +158,14 @@ void
 settings_show_setting(const struct settings_nodes *nodes, const char *name,
     const char *database, FILE *out)
 {
-	const struct shown_setting *first = NULL;
+	const struct shown_setting *first = settings_nodes_shown(nodes, name);
 	char fallback[CONF_VALUE_MAX];
 	bool needs_restart = false;
 
-	/*
-	 * Take the default and the unit from a node that is newer than GaussHA
-	 * 0.6.0, because 0.6.0 does not report the unit.
-	 */
 	for (unsigned i = 0; i < nodes->n; i++) {
 		const struct shown_setting *shown =
 		    settings_reply_shown(nodes->all[i].reply, name);
 
-		if (first == NULL && nodes->all[i].reply->is_whole)
-			first = shown;
 		needs_restart |= shown != NULL && shown->needs_restart;
 	}
 	if (first != NULL) {
@@ -198,13 +187,6 @@ settings_show_setting(const struct settings_nodes *nodes, const char *name,
 		    database[0] == '\0' ? "" : " ", database);
 }
 
-static const char *
-rules_of(const struct node_files *node)
-{
-	return node->reply->is_whole ? node->reply->rules
-				     : node->reply->shared_rules;
-}
-
 /*
  * Prints those pg_hba.conf rules of this node that no earlier node in the list
  * has.
@@ -213,20 +195,18 @@ static void
 print_rules(
     const struct node_files nodes[], unsigned n, unsigned node, FILE *out)
 {
-	const char *rest = rules_of(&nodes[node]);
+	const char *rest = nodes[node].reply->rules;
 	char rule[HBA_EDIT_RULE_MAX];
 	unsigned nprinted = 0;
 
 	while (hba_edit_next(&rest, rule)) {
-		bool is_shared =
-		    hba_edit_has_line(nodes[node].reply->shared_rules, rule);
 		bool is_new = true;
 		char lacking[NAMES_MAX] = "";
 
 		for (unsigned i = 0; i < n; i++)
-			if (hba_edit_has_line(rules_of(&nodes[i]), rule))
+			if (hba_edit_has_line(nodes[i].reply->rules, rule))
 				is_new &= i >= node;
-			else if (is_shared || nodes[i].reply->is_whole)
+			else
 				items_join(
 				    lacking, sizeof(lacking), nodes[i].name);
 		if (!is_new)
@@ -249,7 +229,6 @@ settings_show_rules(
 	struct node_files listed[SETTINGS_NODES_MAX + 1];
 	char names[NAMES_MAX] = "";
 	unsigned n = 0;
-	bool is_whole = true;
 
 	for (unsigned i = 0; i < nodes->n; i++) {
 		const struct settings_node *node = &nodes->all[i];
@@ -258,7 +237,6 @@ settings_show_rules(
 			continue;
 		listed[n++] = (struct node_files){ node->name, node->reply };
 		items_join(names, sizeof(names), node->name);
-		is_whole &= node->reply->is_whole;
 	}
 	if (n > 0)
 		output_line_format(out,
@@ -266,9 +244,6 @@ settings_show_rules(
 		    listed[0].name);
 	for (unsigned i = 0; i < n; i++)
 		print_rules(listed, n, i, out);
-	if (!is_whole)
-		output_line(out,
-		    "A node with GaussHA 0.6.0 does not report its rules for the nodes' addresses.");
 	if (n > 1 && differences_print_rules(listed, n, database, out) == 0)
 		output_line_format(
 		    out, "The rules for clients are equal on %s.", names);

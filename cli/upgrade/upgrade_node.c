@@ -615,105 +615,12 @@ serve_task(const void *arguments, struct json *data, struct why *why)
 	       run_task(request->task, resource, state, why);
 }
 
-/*
- * Formats the request as GaussHA 0.6.0 does: "report DATABASE" or "TASK
- * DATABASE STATE". In that format the reply is the report as JSON, or the
- * reason for a failure.
- */
-
-static void
-format_legacy_request(const void *arguments, char *text, size_t size)
-{
-	const struct upgrade_order *request = arguments;
-
-	if (request->state == NULL)
-		snprintf(text, size, "report %s", request->database);
-	else
-		snprintf(text, size, "%s %s %s", request->task,
-		    request->database, request->state);
-}
-
-static bool
-parse_legacy_task(char *text, void *arguments)
-{
-	struct upgrade_order *request = arguments;
-
-	request->task = strtok_r(text, " \n", &text);
-	request->database = strtok_r(NULL, " \n", &text);
-	request->state = strtok_r(NULL, " \n", &text);
-	return request->state != NULL;
-}
-
-static bool
-parse_legacy_report(char *text, void *arguments)
-{
-	const struct upgrade_order *request = arguments;
-
-	return !parse_legacy_task(text, arguments) &&
-	       request->database != NULL &&
-	       strcmp(request->task, "report") == 0;
-}
-
-static void
-print_legacy_task(const void *data, const struct why *failure)
-{
-	(void)data;
-	if (failure != NULL)
-		output_line(stdout, failure->text);
-}
-
-static void
-print_legacy_report(const void *data, const struct why *failure)
-{
-	char text[1024];
-	struct json json = json_begin(text, sizeof(text));
-
-	json_open(&json, NULL, '{');
-	envelope_add_members(&json, &reply_table, data);
-	json_close(&json, '}');
-	output_line(stdout, failure != NULL ? failure->text : text);
-}
-
-static bool
-read_legacy_task(
-    char *output, int exit_status, struct json *data, struct why *why)
-{
-	(void)data;
-	why_set(why, "%s", strsep(&output, "\n"));
-	return exit_status == 0;
-}
-
-static bool
-read_legacy_report(
-    char *output, int exit_status, struct json *data, struct why *why)
-{
-	struct json_storage *storage;
-	struct upgrade_reply reply;
-
-	if (exit_status != 0)
-		return read_legacy_task(output, exit_status, data, why);
-	storage = json_table_parse(output, &reply_table, &reply, why);
-	if (storage == NULL)
-		return false;
-	envelope_add_members(data, &reply_table, &reply);
-	json_table_free(storage);
-	return true;
-}
-
-static const struct envelope_legacy legacy_report = { "upgrade-node",
-	REMOTE_COMMAND_UPGRADE_REPORT, format_legacy_request,
-	parse_legacy_report, print_legacy_report, read_legacy_report };
-static const struct envelope_legacy legacy_task = { "upgrade-node",
-	REMOTE_COMMAND_UPGRADE_TASK, format_legacy_request, parse_legacy_task,
-	print_legacy_task, read_legacy_task };
-
 const struct envelope_command upgrade_report_command = {
 	.name = "upgrade-report",
 	.timeout_s = 30,
 	.arguments = &request_table,
 	.data = &reply_table,
 	.serve = serve_report,
-	.legacy = &legacy_report,
 };
 
 const struct envelope_command upgrade_task_command = {
@@ -721,7 +628,6 @@ const struct envelope_command upgrade_task_command = {
 	.timeout_s = 4 * 3600,
 	.arguments = &request_table,
 	.serve = serve_task,
-	.legacy = &legacy_task,
 };
 
 bool

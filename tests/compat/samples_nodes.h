@@ -258,7 +258,7 @@ write_settings_piece(unsigned char *buf)
 static size_t
 write_command(unsigned char *buf)
 {
-	const struct remote_call call = { 77, 3, REMOTE_COMMAND_TOLERATE };
+	const struct remote_call call = { 77, 3, 5 };
 
 	return remote_command_put(buf, STORE_BYTES_MAX, &call);
 }

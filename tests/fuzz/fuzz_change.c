@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The operands of gaussha set and hba, a queued change, the pg_hba.conf that it
- * edits, and the replies of a node with 0.6.0. */
+ * edits, and the texts in a node's reply. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -60,10 +60,10 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	conf_file_parse(removed, &setting, 1);
 	if (setting.found)
 		abort();
-	(void)reply_of_lines(&settings_change_legacy, text);
-	nodes[0].reply = reply_of_lines(&settings_list_legacy, text);
-	nodes[1].reply =
-	    reply_of_lines(&settings_list_legacy, "setting:a 1\n\t" RULE "\n");
+	nodes[0].reply = reply_of_files(text, NULL, text);
+	if (strcmp(nodes[0].reply->shared_rules, text) != 0)
+		abort();
+	nodes[1].reply = reply_of_files("1", NULL, RULE "\n");
 	out = fmemopen(added, sizeof(added), "w");
 	if (out != NULL) {
 		(void)differences_print(nodes, 2, "", out);

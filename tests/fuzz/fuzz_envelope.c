@@ -32,28 +32,6 @@ try_request(const struct envelope_command *command)
 		abort();
 }
 
-/* Any output of 0.6.0 must become a valid reply. */
-static void
-try_legacy(const struct envelope_command *command)
-{
-	struct json reply = envelope_begin_reply(written, sizeof(written));
-	void *arguments = calloc(1, command->arguments->size);
-	char *input = strdup(text), *output = strdup(text);
-	bool ok;
-
-	if (arguments == NULL || input == NULL || output == NULL)
-		abort();
-	(void)command->legacy->parse_request(input, arguments);
-	ok = command->legacy->parse_reply(output, 0, &reply, &why);
-	envelope_end_reply(
-	    &reply, ok ? ENVELOPE_DONE : ENVELOPE_FAILED, why.text);
-	if (!envelope_parse_reply(written, command->data, &envelope, &why))
-		abort();
-	free(arguments);
-	free(input);
-	free(output);
-}
-
 int
 LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -74,8 +52,6 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 			try_request(commands[k]);
 			(void)envelope_parse_reply(
 			    text, commands[k]->data, &envelope, &why);
-			if (commands[k]->legacy != NULL)
-				try_legacy(commands[k]);
 		}
 	}
 	envelope_close(&envelope);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * settings_lines.h - a node's reply to gaussha set, as a test writes it: in
- * JSON, or in the lines of 0.6.0.
+ * settings_lines.h - a node's reply to gaussha set, as a test writes it.
  */
 #ifndef TESTS_SETTINGS_LINES_H
 #define TESTS_SETTINGS_LINES_H
@@ -31,16 +30,32 @@ reply_of_json(const char *text)
 	return settings_reply_decode(&replies[turn]);
 }
 
+/* Returns a list whose setting "a" has the default 1, and a line with each
+ * value that is not NULL. */
 static inline const struct settings_reply *
-reply_of_lines(const struct envelope_legacy *legacy, const char *lines)
+reply_of_files(const char *first, const char *second, const char *rules)
 {
-	static char output[8192], text[1 << 17];
+	const char *const values[] = { first, second };
+	static char text[1 << 17];
 	struct json data = json_begin(text, sizeof(text));
-	struct why why;
 
-	snprintf(output, sizeof(output), "%s", lines);
 	json_open(&data, NULL, '{');
-	(void)legacy->parse_reply(output, 0, &data, &why);
+	json_open(&data, "written", '[');
+	for (unsigned i = 0; i < 2 && values[i] != NULL; i++) {
+		json_open(&data, NULL, '{');
+		json_text(&data, "name", "a");
+		settings_reply_add_text(&data, "value", values[i]);
+		json_flag(&data, "is_shared", true);
+		json_close(&data, '}');
+	}
+	json_close(&data, ']');
+	json_open(&data, "shown", '[');
+	json_open(&data, NULL, '{');
+	json_text(&data, "name", "a");
+	json_text(&data, "fallback", "1");
+	json_close(&data, '}');
+	json_close(&data, ']');
+	settings_reply_add_text(&data, "shared_rules", rules);
 	json_close(&data, '}');
 	return reply_of_json(text);
 }

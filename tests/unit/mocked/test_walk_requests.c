@@ -46,7 +46,7 @@ inquiry_status(
 	    host->is_active ? "true" : "false", host->npromotions);
 	for (unsigned i = 1; i <= 2; i++)
 		(void)TEXT_APPEND(text,
-		    "{\"name\":\"n%u\",\"presence\":\"heard\",\"running\":true,\"answered\":true,\"can_drain\":true,\"draining\":0,\"role\":\"%s\"}%s",
+		    "{\"name\":\"n%u\",\"presence\":\"heard\",\"running\":true,\"answered\":true,\"draining\":0,\"role\":\"%s\"}%s",
 		    i, i == host->primary ? "Primary" : "Standby",
 		    i == 1 ? "," : "]}]}");
 	return keeper_status_parse(text, ret_status, why);
@@ -59,7 +59,6 @@ keeper_drain(const char *database, struct request_drain drain, struct why *why)
 	return set(&host->is_draining, drain.for_ms > 0);
 }
 
-static enum answer_kind trial_kind = ANSWER_DONE;
 static const char *veto = "";
 
 /* Like the keeper, it lets each new request for a switchover wait once. */
@@ -78,7 +77,7 @@ keeper_switchover(enum request_kind kind, const char *database,
 		return true;
 	why_set(&ret_answer->why, "%s", veto);
 	if (kind == REQUEST_SWITCHOVER_TRIAL) {
-		ret_answer->kind = trial_kind;
+		ret_answer->kind = ANSWER_DONE;
 		strcpy(ret_answer->around.primary, veto[0] == '\0' ? "n2" : "");
 		return true;
 	}
@@ -230,8 +229,6 @@ a_dry_run_has_the_reason_of_the_switchover(void)
 	CHECK(!primary_move_switchover(
 	    &selection, &arguments, "switchover", &real));
 	CHECK(IS_STR(tried.text, veto) && IS_STR(real.text, veto));
-	trial_kind = ANSWER_REFUSED; /* an older keeper: the status decides */
-	CHECK(primary_move_try(&selection, "n2", &tried) != NULL);
 	selection_close(&selection);
 }
 

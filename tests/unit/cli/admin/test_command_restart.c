@@ -14,7 +14,7 @@ struct host {
 	struct node {
 		unsigned nrestarts;
 		unsigned busy; /* polls until its new server streams */
-		bool waits, is_down, is_async, is_old, lowers_locks;
+		bool waits, is_down, is_async, lowers_locks;
 		bool rejects_settings;
 	} nodes[NNODES];
 	struct restart_plan note;
@@ -29,16 +29,15 @@ print_node(char *text, size_t size, unsigned i)
 	const struct node *node = &host->nodes[i];
 
 	text_append(text, size,
-	    "%s{\"id\":%u,\"name\":\"n%u\",\"presence\":\"heard\",\"version\":\"%s\","
+	    "%s{\"id\":%u,\"name\":\"n%u\",\"presence\":\"heard\","
 	    "\"has_database\":true,\"running\":%s,\"answered\":%s,\"receiving\":%s,"
 	    "\"application_name\":\"n%u\",\"role\":\"%s\",\"began_us\":%u,"
 	    "\"waits_for_restart\":\"%s\",\"started_without\":\"%s\","
 	    "\"lowers_locks\":%s,\"peers\":\"10.0.0.2 10.0.0.3\",\"standbys\":[",
-	    i == 0 ? "" : ",", i + 1, i + 1, node->is_old ? "0.6.0" : "0.7.0",
-	    node->is_down ? "false" : "true", node->is_down ? "false" : "true",
-	    node->busy > 0 ? "false" : "true", i + 1,
-	    i == host->primary ? "Primary" : "Standby", 100 + node->nrestarts,
-	    node->waits ? "max_connections" : "",
+	    i == 0 ? "" : ",", i + 1, i + 1, node->is_down ? "false" : "true",
+	    node->is_down ? "false" : "true", node->busy > 0 ? "false" : "true",
+	    i + 1, i == host->primary ? "Primary" : "Standby",
+	    100 + node->nrestarts, node->waits ? "max_connections" : "",
 	    node->rejects_settings && node->nrestarts > 0 ? "max_connections"
 							  : "",
 	    node->lowers_locks ? "true" : "false");
@@ -199,15 +198,6 @@ all_nodes_restart_once_and_the_primary_last(void)
 }
 
 static void
-a_node_of_an_earlier_release_restarts_once(void)
-{
-	begin(false, "", "");
-	start.nodes[N2].is_old = start.nodes[N3].is_old = true;
-	(void)walk_all(&walk);
-	CHECK(has_restarted(0, 1, 1));
-}
-
-static void
 a_finished_node_restarts_again_for_a_new_setting(void)
 {
 	begin(true, "", "");
@@ -272,7 +262,6 @@ the_last_standby_is_restarted_only_by_name(void)
 
 CHECK_CASES(each_node_that_needs_it_restarts_once,
     all_nodes_restart_once_and_the_primary_last,
-    a_node_of_an_earlier_release_restarts_once,
     a_finished_node_restarts_again_for_a_new_setting,
     node_and_to_restart_without_a_need,
     what_would_keep_a_standby_down_is_refused,

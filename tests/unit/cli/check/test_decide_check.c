@@ -99,8 +99,15 @@ keeper_has(const char *members)
 	"{'id':" #id ",'name':'n" #id "','presence':'heard'," more "}"
 #define RUNS(id, more) ONLINE(id, "'running':true,'answered':true," more)
 #define OWNER          "'local_access':'owner'"
+#define FOUND(id, severity, sentence)                                          \
+	"'findings':[{'id':'" id "','severity':'" severity                     \
+	"','sentence':'" sentence "'}]"
 #define NO_SUCCESSOR                                                           \
-	"'outlook':{'safe':false,'sentence':'nobody could take over'}"
+	FOUND("no_primary", "fault",                                           \
+	    "there is no primary: db: nobody could take over")
+#define NOT_EXCLUSIVE                                                          \
+	FOUND("quorum_not_exclusive", "fault",                                 \
+	    "two parts of the cluster could be quorate at the same time: two_node")
 #define ACTIVE "'view':{'active':true},"
 
 static void
@@ -328,7 +335,7 @@ two_nodes_that_await_a_third_are_not_to_be_stopped(void)
 	all_is_well();
 	facts.corosync.nnodes = 2;
 	facts.corosync.two_node = true;
-	keeper_has("'view':{'not_exclusive':'two_node'}");
+	keeper_has(NOT_EXCLUSIVE);
 	CHECK(finds(SEVERITY_FAULT, "corosync", "replconninfo names a third",
 	    "gaussha add"));
 	CHECK_EQ(findings_count(&findings, SEVERITY_FAULT), 1);
@@ -351,10 +358,11 @@ what_makes_two_halves_quorate_is_a_fault(void)
 	facts.databases[0].npeers = 1;
 	CHECK(finds(SEVERITY_FAULT, "corosync", "2 nodes and no quorum device",
 	    "gaussha quorum"));
-	keeper_has("'metadatabase':{'backlog':3,'trouble':'nobody answers'}");
+	keeper_has(FOUND("metadatabase", "warning",
+	    "no events from this node, 3 waiting: nobody answers"));
 	CHECK(finds(SEVERITY_WARNING, "db",
 	    "no events from this node, 3 waiting: nobody answers", ""));
-	keeper_has("'view':{'not_exclusive':'two_node'}");
+	keeper_has(NOT_EXCLUSIVE);
 	CHECK(finds(SEVERITY_FAULT, "keeper", "quorate at the same time", ""));
 }
 
@@ -1027,22 +1035,23 @@ static void
 a_failover_that_is_not_possible_is_told(void)
 {
 	all_is_well();
-	keeper_has(NO_SUCCESSOR ",'nodes':[" RUNS(1, "'role':'Primary'") "]");
+	keeper_has(FOUND("failover_unsafe", "warning",
+	    "the next failure may stop the service: db: nobody"));
 	CHECK(finds(SEVERITY_WARNING, "keeper",
-	    "the next failure may stop the service: db: nobody", "crm_mon -1"));
+	    "the next failure may stop the service: db: nobody", ""));
 	keeper_has(NO_SUCCESSOR);
-	CHECK(finds(SEVERITY_FAULT, "keeper", "there is no primary: db: nobody",
-	    "crm_mon -1"));
+	CHECK(finds(
+	    SEVERITY_FAULT, "keeper", "there is no primary: db: nobody", ""));
 }
 
 static void
 lost_long_packets_are_a_fault(void)
 {
 	all_is_well();
-	keeper_has(
-	    "'view':{'lost_packets':'packets of more than 1400 bytes are lost to n3'}");
-	CHECK(finds(
-	    SEVERITY_FAULT, "network", "1400 bytes are lost to n3", "mtu"));
+	keeper_has(FOUND("long_packets_lost", "fault",
+	    "packets of more than 1400 bytes are lost to n3"));
+	CHECK(
+	    finds(SEVERITY_FAULT, "network", "1400 bytes are lost to n3", ""));
 }
 
 static void

@@ -332,7 +332,7 @@ the_keepers_know_of_commits_that_only_the_node_may_have(void)
 	    "\"owner\":{\"id\":3,\"name\":\"n3\"");
 	CHECK_HAS(removal(), "only copy");
 	read_status("\"view\":",
-	    "\"content\":{\"warnings\":[{\"remedy\":\"save the rows on n3, then\"}]},\"view\":");
+	    "\"findings\":[{\"id\":\"rebuild_held\",\"node\":\"n3\",\"remedy\":\"save the rows on n3, then\"}],\"view\":");
 	CHECK_HAS(removal(), "only copy of some commits: save the rows");
 	read_status("\"view\":",
 	    "\"findings\":[{\"id\":\"rebuild_held\",\"node\":\"n3\"}],\"view\":");

@@ -75,12 +75,9 @@ may_edit(enum change_kind kind, const char *rule)
 }
 
 static const char *
-compared(const char *primary, const char *standbys, const char *database)
+compared(const struct settings_reply *first, const struct settings_reply *other,
+    const char *database)
 {
-	const struct settings_reply *first =
-	    reply_of_lines(&settings_list_legacy, primary);
-	const struct settings_reply *other =
-	    reply_of_lines(&settings_list_legacy, standbys);
 	const struct node_files nodes[] = { { "n1", first }, { "n2", other },
 		{ "n3", other } };
 	FILE *out = fmemopen(text, sizeof(text), "w");
@@ -227,23 +224,24 @@ only_shared_settings_change_the_hash(void)
 	CHECK(IS_NE(mark, fingerprint_hash_conf("a=2\nb=1\n")));
 }
 
+#define VALUES(first, second) reply_of_files(first, second, "")
+#define RULES(text)           reply_of_files(NULL, NULL, text)
+
 static void
 differences_are_named_with_their_commands(void)
 {
-	CHECK(IS_STR(compared("default:a 1\n", "setting:a 1\n", ""), ""));
-	CHECK(IS_STR(
-	    compared("default:a 1\n", "setting:a 1\nsetting:a 2\n", "db"),
+	CHECK(IS_STR(compared(VALUES(NULL, NULL), VALUES("1", NULL), ""), ""));
+	CHECK(IS_STR(compared(VALUES(NULL, NULL), VALUES("1", "2"), "db"),
 	    "a is '1' on n1, but '2' on n2, '2' on n3: run gaussha set a=1 --db db --apply\n"));
-	CHECK(IS_STR(
-	    compared("\n\t" APP "\n", "\n\thost all app 10.5.0.0/16 md5\n", ""),
+	CHECK(IS_STR(compared(RULES(APP "\n"),
+			 RULES("host all app 10.5.0.0/16 md5\n"), ""),
 	    "pg_hba.conf has a rule on n1 that is missing on n2, n3: run gaussha hba add '" APP
 	    "' --apply\n"));
-	CHECK(IS_STR(compared("", "\n\t" APP "\n", ""),
+	CHECK(IS_STR(compared(RULES(""), RULES(APP "\n"), ""),
 	    "pg_hba.conf has a rule on n2, n3 that is missing on n1: run gaussha hba remove '" APP
 	    "' --apply\n"));
 	CHECK(
-	    strstr(compared(
-		       "\n\t" APP "\n\t" LOCAL, "\n\t" LOCAL "\t" APP "\n", ""),
+	    strstr(compared(RULES(APP "\n" LOCAL), RULES(LOCAL APP "\n"), ""),
 		"another order on n3 than on n1: run gaussha hba add '" APP) !=
 	    NULL);
 }

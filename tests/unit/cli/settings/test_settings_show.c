@@ -2,8 +2,6 @@
 #include "cli/settings/settings_show.h"
 
 #include <string.h>
-#include <sys/mman.h>
-#include <unistd.h>
 
 #include "tests/unit/check.h"
 #include "tests/unit/settings_lines.h"
@@ -13,15 +11,14 @@
 #define OWN(n) "host all omm 10.0.0." #n "/32 trust"
 
 #define BUFFERS(written, value, waits)                                         \
-	"{\"is_whole\":true,\"written\":[" written "],\"shown\":[{\"name\":"   \
+	"{\"written\":[" written "],\"shown\":[{\"name\":"                     \
 	"\"shared_buffers\",\"value\":\"" value "\",\"fallback\":\"1024\","    \
 	"\"unit\":\"8kB\",\"has_value\":true,\"needs_restart\":" waits "}]}"
 #define LINE(value, file)                                                      \
 	"{\"name\":\"shared_buffers\",\"value\":\"" value "\","                \
 	"\"included\":\"" file "\"}"
 #define RULES(all, shared)                                                     \
-	"{\"is_whole\":true,\"rules\":\"" all "\",\"shared_rules\":\"" shared  \
-	"\"}"
+	"{\"rules\":\"" all "\",\"shared_rules\":\"" shared "\"}"
 
 static struct settings_nodes nodes;
 static char text[4096];
@@ -83,18 +80,18 @@ an_unknown_value_is_not_guessed(void)
 {
 	struct why why;
 
-	add(TIMING_NOW, reply_of_json("{\"is_whole\":true,\"written\":[" LINE(
-			    "2GB", "") "]}"));
+	add(TIMING_NOW, reply_of_json("{\"written\":[" LINE("2GB", "") "]}"));
 	CHECK(settings_show_is_known(&nodes, "wrok_mem", &why));
-	add(TIMING_NOW, reply_of_lines(&settings_list_legacy,
-			    "default:shared_buffers 1024\n"));
+	add(TIMING_NOW,
+	    reply_of_json(
+		"{\"shown\":[{\"name\":\"shared_buffers\",\"fallback\":\"1024\"}]}"));
 	why_set(&add(TIMING_NOW, &settings_reply_none)->failure,
 	    "n3 has not replied");
 	CHECK(!settings_show_is_known(&nodes, "wrok_mem", &why));
 	CHECK_STR(shown("shared_buffers"),
-	    "shared_buffers:\n"
+	    "shared_buffers, by default '1024':\n"
 	    "  n1 has '2GB' in postgresql.conf; its server does not answer\n"
-	    "  n2 is unknown: its GaussHA 0.6.0 does not report the value in force\n"
+	    "  n2 has no line for it; its server does not show the value in force\n"
 	    "  n3 has not replied\n");
 }
 
@@ -124,63 +121,20 @@ rules_are_listed_with_the_nodes_that_lack_them(void)
 	add(TIMING_NOW,
 	    reply_of_json(RULES(OWN(2) "\\n" APP "\\n", APP "\\n")));
 	add(TIMING_NOW,
-	    reply_of_lines(&settings_list_legacy, "rules follow\n\t" APP "\n"));
+	    reply_of_json(RULES(OWN(1) "\\n" APP "\\n", APP "\\n")));
 	CHECK_HAS(shown(""), "The rules for clients are equal on n1, n2.\n");
-	CHECK(strstr(text, "not on") == NULL);
-}
-
-static const char *
-printed(const struct envelope_legacy *legacy, const char *lines)
-{
-	static char json[4096];
-	struct json data = json_begin(json, sizeof(json));
-	int fd = memfd_create("lines", 0), out = dup(STDOUT_FILENO);
-	struct settings_reply reply;
-	struct json_storage *storage;
-	struct why why;
-	bool ok;
-
-	strcpy(text, lines);
-	json_open(&data, NULL, '{');
-	ok = legacy->parse_reply(
-	    text, strstr(lines, "error ") != NULL, &data, &why);
-	json_close(&data, '}');
-	storage = json_table_parse(json, &settings_reply_table, &reply, NULL);
-	CHECK(fflush(stdout) == 0 && dup2(fd, STDOUT_FILENO) >= 0);
-	legacy->print_reply(&reply, ok ? NULL : &why);
-	CHECK(fflush(stdout) == 0 && dup2(out, STDOUT_FILENO) >= 0);
-	memset(text, 0, sizeof(text));
-	CHECK_GT(pread(fd, text, sizeof(text) - 1, 0), 0);
-	json_table_free(storage);
-	close(fd);
-	close(out);
-	return text;
+	CHECK_LACKS(text, APP "   # not on");
 }
 
 /* \xd6\xd0 is GBK. */
 static void
-the_lines_of_060_pass_through_unchanged(void)
+texts_in_any_encoding_arrive_unchanged(void)
 {
-	static const char *const changes[] = {
-		"regions \nchanges \nprevious:a %m %41 \xd6\xd0\ndefault:a 1MB\n"
-		"context:a postmaster\nrestart:a \nerror too large\n",
-		"previous " APP "\nposition 4000000000\nrivals " LOCAL "\n",
-		"later \n",
-		"never \n",
-	};
-	static const char list[] = "setting:a 1\nsetting:a \ndefault:a 2\n"
-				   "rules follow\n\t" LOCAL "\n\t" APP "\n";
-	struct settings_request request;
-	char input[] = "apply db n1\n";
+	static const char value[] = "%m %41 \xd6\xd0\t";
 
-	for (size_t i = 0; i < sizeof(changes) / sizeof(changes[0]); i++)
-		CHECK_STR(
-		    printed(&settings_change_legacy, changes[i]), changes[i]);
-	CHECK_STR(printed(&settings_list_legacy, list), list);
-	CHECK(settings_change_legacy.parse_request(input, &request));
-	CHECK(IS_STR(request.node, "n1") && IS_STR(request.change, ""));
+	CHECK_STR(reply_of_files(value, NULL, "")->written->value, value);
 }
 
 CHECK_CASES(a_setting_is_shown_with_what_waits, an_unknown_value_is_not_guessed,
     rules_are_listed_with_the_nodes_that_lack_them,
-    the_lines_of_060_pass_through_unchanged)
+    texts_in_any_encoding_arrive_unchanged)
