@@ -298,7 +298,7 @@ do_round(struct coordinator *coordinator, const char *database)
 
 	memset(&cib, 0, sizeof(cib));
 	if (!cib_query_resources(&cib, &why)) {
-		if (strcmp(why.text, CIB_QUERY_STOPPED) != 0)
+		if (why_code(&why) != WHY_STOPPED)
 			coordinator->status = output_failure(&why);
 		return;
 	}

@@ -139,11 +139,10 @@ are_safe(const char *const *sockets, struct why *why)
 		    "shows it",
 		    sockets[i]);
 	}
-	if (!is_running)
-		why_set(why, "%s",
-		    sockets == corosyncs ? _("corosync does not run")
-					 : _(TOOL_SOCKETS_STOPPED));
-	return is_running;
+	return is_running ||
+	       why_fail_as(why, WHY_STOPPED, "%s",
+		   sockets == corosyncs ? _("corosync does not run")
+					: _("pacemaker does not run"));
 }
 
 static const struct socket_tool *

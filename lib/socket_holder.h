@@ -37,12 +37,9 @@ int socket_holder_of(int fd, struct socket_holder *ret_holder);
  */
 bool socket_holder_is_trusted(const struct socket_holder *holder);
 
-/* The error message if Pacemaker does not run. */
-#define TOOL_SOCKETS_STOPPED "pacemaker does not run"
-
 /* Returns false if the command runs a tool of Corosync or Pacemaker while
  * another user has bound one of that daemon's socket names, or while the daemon
- * does not run. */
+ * does not run; the code is then WHY_STOPPED. */
 bool socket_holders_are_safe(const char *const argv[], struct why *why);
 
 #endif

@@ -21,7 +21,9 @@ enum why_code {
 	WHY_NO_ROOM, /* a disk is full, or would become so */
 	WHY_NO_MEMORY,
 	WHY_TIMEOUT,
-	WHY_BUSY, /* somebody else is at work; a later attempt may succeed */
+	WHY_BUSY,    /* somebody else is at work; a later attempt may succeed */
+	WHY_STOPPED, /* Pacemaker or Corosync does not run on this node */
+	WHY_DENIED,  /* this user may not connect to the keeper */
 };
 
 /*

@@ -268,9 +268,10 @@ outcome_of(const struct client_exchange *exchange, struct why *why)
 		    (unsigned)exchange->impostor.uid);
 		return CLIENT_NO_KEEPER;
 	}
-	why_set(why, exchange->error == EACCES || exchange->error == EPERM
-			 ? _(CLIENT_DENIED)
-			 : _("no keeper (gausshad) runs on this node"));
+	if (exchange->error == EACCES || exchange->error == EPERM)
+		(void)why_fail_as(why, WHY_DENIED, CLIENT_DENIED);
+	else
+		why_set(why, "no keeper (gausshad) runs on this node");
 	return CLIENT_NO_KEEPER;
 }
 

@@ -337,8 +337,8 @@ cib_query(const char *section, struct moment deadline,
 	/* If Pacemaker's sockets are absent, the tool is not started and has no
 	 * exit status; see lib/socket_holder.h. */
 	if (!ok && (tool.exit_status == STATUS_DISCONNECT ||
-		       strcmp(why->text, TOOL_SOCKETS_STOPPED) == 0))
-		why_set(why, CIB_QUERY_STOPPED);
+		       why_code(why) == WHY_STOPPED))
+		return why_fail_as(why, WHY_STOPPED, "it does not run here");
 	return ok;
 }
 

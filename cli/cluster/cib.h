@@ -170,9 +170,6 @@ const struct cib_database *cib_find_database(
  * configuration, without effect. now: seconds since 1970. */
 void cib_leftover_drop_expired(struct cib *cib, int64_t now);
 
-/* The text of *why when a query fails because Pacemaker is stopped. */
-#define CIB_QUERY_STOPPED "it does not run here"
-
 struct cib_answer {
 	const char *text; /* valid until the next query */
 	size_t size;
@@ -181,7 +178,7 @@ struct cib_answer {
 
 /*
  * Reads one section of the CIB. Returns false and sets *why if cibadmin fails
- * or times out.
+ * or times out; the code is WHY_STOPPED if Pacemaker does not run.
  */
 bool cib_query(const char *section, struct moment deadline,
     struct cib_answer *ret_answer, struct why *why);

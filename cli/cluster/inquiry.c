@@ -70,7 +70,7 @@ inquiry_text(enum request_kind kind, const char *database,
 		return select_database(n, database, why);
 	if (keeper_read_json(kind, database, text, why))
 		return true;
-	if (n == -EACCES && strcmp(why->text, CLIENT_DENIED) == 0)
+	if (n == -EACCES && why_code(why) == WHY_DENIED)
 		explain_denial(why);
 	return false;
 }

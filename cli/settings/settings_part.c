@@ -494,7 +494,7 @@ observe_instance(struct part *part, struct json *data, struct why *why)
 	part->presence = PRESENCE_LATER;
 	database = cib_query_database(part->database, &cib, why);
 	if (database == NULL)
-		return strcmp(why->text, CIB_QUERY_STOPPED) == 0;
+		return why_code(why) == WHY_STOPPED;
 	/* Refuse new settings during an upgrade of openGauss: a value would
 	 * have to suit both versions, but only one of them can be tested. */
 	if (strcmp(part->verb, "try") == 0 && part->change.kind == CHANGE_SET &&
