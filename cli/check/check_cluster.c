@@ -18,19 +18,6 @@
 #include "ocf/pacemaker.h"
 #include "protocol/params.h"
 
-static bool
-add_section(
-    const char *name, struct moment deadline, struct check_cluster *cluster)
-{
-	struct cib_answer answer;
-	bool ok =
-	    cib_query(name, deadline, &answer, &cluster->why) &&
-	    cib_add(answer.text, answer.size, &cluster->cib, &cluster->why);
-
-	cluster->is_late = answer.is_late;
-	return ok;
-}
-
 /* Reads Pacemaker's configuration, without the section "status", which is large
  * and not needed. */
 void
@@ -41,9 +28,17 @@ check_observe_cluster_by(
 		"constraints" };
 
 	memset(ret_cluster, 0, sizeof(*ret_cluster));
-	for (size_t i = 0; i < sizeof(sections) / sizeof(sections[0]); i++)
-		if (!add_section(sections[i], deadline, ret_cluster))
+	for (size_t i = 0; i < G_N_ELEMENTS(sections); i++) {
+		struct cib_answer answer;
+
+		if (!cib_query(
+			sections[i], deadline, &answer, &ret_cluster->why) ||
+		    !cib_add(answer.text, answer.size, &ret_cluster->cib,
+			&ret_cluster->why)) {
+			ret_cluster->is_late = answer.is_late;
 			return;
+		}
+	}
 	cib_leftover_drop_expired(&ret_cluster->cib, time(NULL));
 	ret_cluster->is_there = true;
 }
@@ -93,18 +88,15 @@ has_at_least(const char *attribute, long long least)
 static bool
 has_failed(const char *vip)
 {
-	const char *const argv[] = { "crm_resource", "--resource", vip,
-		"--locate", NULL };
-	static struct run tool;
-	char mark[ATTRIBUTE_MAX], count[ATTRIBUTE_MAX];
-	struct why why;
+	char mark[ATTRIBUTE_MAX];
+	const char *place;
 
 	pacemaker_failed_attribute(vip, mark);
-	snprintf(count, sizeof(count), "fail-count-%.200s#start_0", vip);
-	return (has_at_least(count, 1) ||
-		   has_at_least(mark, time(NULL) - MARK_RECENT_S)) &&
-	       tool_run(argv, &tool, &why) &&
-	       strstr(tool.output, "NOT running") != NULL;
+	if (!has_at_least(FORMATTED("fail-count-%.200s#start_0", vip), 1) &&
+	    !has_at_least(mark, time(NULL) - MARK_RECENT_S))
+		return false;
+	place = HOST_OUTPUT("crm_resource", "--resource", vip, "--locate");
+	return place != NULL && strstr(place, "NOT running") != NULL;
 }
 
 void
@@ -112,7 +104,6 @@ check_observe_vips(struct check_cluster *cluster)
 {
 	static struct plan_host local;
 
-	memset(&local, 0, sizeof(local));
 	plan_host_read_cluster(&local);
 	for (unsigned i = 0; i < cluster->cib.nvips; i++) {
 		const struct cib_vip *vip = &cluster->cib.vips[i];
@@ -124,17 +115,23 @@ check_observe_vips(struct check_cluster *cluster)
 	}
 }
 
+const struct cib_database *
+decide_check_resource(const struct cib *cib, const char *name)
+{
+	for (unsigned i = 0; i < cib->ndatabases; i++)
+		if (strcmp(cib->databases[i].name, name) == 0)
+			return &cib->databases[i];
+	return NULL;
+}
+
 bool
 decide_leftover_is_of(const struct cib *cib,
     const struct cib_leftover *leftover, const char *database)
 {
-	const char *what = leftover->what;
+	const struct cib_database *of = decide_check_resource(cib, database);
 
-	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (strcmp(cib->databases[i].name, database) == 0 &&
-		    strcmp(cib->databases[i].clone, what) == 0)
-			return true;
-	return strcmp(what, database) == 0;
+	return strcmp(leftover->what, database) == 0 ||
+	       (of != NULL && strcmp(leftover->what, of->clone) == 0);
 }
 
 /*
@@ -180,60 +177,40 @@ decide_leftover_describe(
 
 static const char subject[] = "pacemaker";
 
-static bool
-is_off(const char *value)
-{
-	return text_has_word("false no off 0", value);
-}
-
-static bool
-is_on(const char *value)
-{
-	return text_has_word("true yes on 1", value);
-}
-
-static void
-check_fencing(const struct cib *cib, struct findings *findings)
-{
-	if (is_off(cib->stonith_enabled))
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_FENCING_OFF, subject,
-			"fencing is switched off: a node that hangs keeps its addresses"),
-		    "pcs property set %s-enabled=true",
-		    cib->has_new_name ? "fencing" : "stonith");
-	if (cib->nstonith == 0)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_NO_FENCING_DEVICE, subject,
-			"there is no fencing device: no node can take over from a lost one"),
-		    "pcs stonith create fence fence_gaussha   # or that of your power hardware");
-	else
-		findings_add(findings, SEVERITY_OK, subject,
-		    "fencing devices: %u", cib->nstonith);
-}
-
 static void
 check_properties(const struct cib *cib, struct findings *findings)
 {
-	if (is_on(cib->maintenance_mode))
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_MAINTENANCE_MODE, subject,
-			"it is in maintenance mode and does not react to failures"),
-		    "pcs property set maintenance-mode=false");
-	if (strcmp(cib->no_quorum_policy, "ignore") == 0)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_NO_QUORUM_IGNORED, subject,
-			"no-quorum-policy=ignore: a node that loses contact continues as if it were the whole cluster"),
-		    "pcs property set no-quorum-policy=stop");
-	if (cib->load_threshold[0] == '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_LOAD_THRESHOLD, subject,
-			"it limits parallel actions while a host is busy, which delays a failover"),
-		    "pcs property set load-threshold=0%%");
-	if (cib->transition_delay[0] == '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_TRANSITION_DELAY, subject,
-			"it may sleep for a second after the loss of a node, which delays a failover"),
-		    CIB_SET_TRANSITION_DELAY);
+	const struct finding_rule rules[] = {
+		{ cib->is_too_large, FINDING_TOO_MANY_RESOURCES,
+		    _("there are too many resources or constraints to check: the findings below may be wrong"),
+		    NULL },
+		{ text_has_word("false no off 0", cib->stonith_enabled),
+		    FINDING_FENCING_OFF,
+		    _("fencing is switched off: a node that hangs keeps its addresses"),
+		    FORMATTED("pcs property set %s-enabled=true",
+			cib->has_new_name ? "fencing" : "stonith") },
+		{ cib->nstonith == 0, FINDING_NO_FENCING_DEVICE,
+		    _("there is no fencing device: no node can take over from a lost one"),
+		    _("pcs stonith create fence fence_gaussha   # or that of your power hardware") },
+		{ cib->nstonith > 0, RULE_PASSED,
+		    RULE_TEXT("fencing devices: %u", cib->nstonith), NULL },
+		{ text_has_word("true yes on 1", cib->maintenance_mode),
+		    FINDING_MAINTENANCE_MODE,
+		    _("it is in maintenance mode and does not react to failures"),
+		    "pcs property set maintenance-mode=false" },
+		{ strcmp(cib->no_quorum_policy, "ignore") == 0,
+		    FINDING_NO_QUORUM_IGNORED,
+		    _("no-quorum-policy=ignore: a node that loses contact continues as if it were the whole cluster"),
+		    "pcs property set no-quorum-policy=stop" },
+		{ cib->load_threshold[0] == '\0', FINDING_LOAD_THRESHOLD,
+		    _("it limits parallel actions while a host is busy, which delays a failover"),
+		    FORMATTED("pcs property set load-threshold=0%%") },
+		{ cib->transition_delay[0] == '\0', FINDING_TRANSITION_DELAY,
+		    _("it may sleep for a second after the loss of a node, which delays a failover"),
+		    CIB_SET_TRANSITION_DELAY },
+	};
+
+	RULES_APPLY(rules, subject, findings);
 }
 
 static void
@@ -253,10 +230,7 @@ check_leftovers(const struct cib *cib, struct findings *findings)
 	}
 }
 
-/*
- * Returns the name of the invalid parameter that appears first in
- * database->error.
- */
+/* Returns the name of the invalid parameter that database->error explains. */
 static const char *
 invalid_parameter(const struct cib_database *database)
 {
@@ -278,39 +252,40 @@ invalid_parameter(const struct cib_database *database)
 static void
 check_clone(const struct cib_database *database, struct findings *findings)
 {
-	if (database->invalid != 0)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_INVALID_PARAMETER,
-			database->name,
+	const struct finding_rule rules[] = {
+		{ database->invalid != 0, FINDING_INVALID_PARAMETER,
+		    RULE_TEXT(
 			"%.300s; a node uses its last valid value, and may not start if it has none",
 			database->error.text),
-		    "pcs resource update %s %s=<VALUE>   # an empty value restores the default",
-		    database->name, invalid_parameter(database));
-	if (!database->is_promotable)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_NOT_PROMOTABLE,
-			database->name, "it is not a promotable clone"),
-		    database->clone[0] == '\0'
-			? "pcs resource promotable %s"
-			: "pcs resource meta %s promotable=true",
-		    database->clone[0] == '\0' ? database->name
-					       : database->clone);
-	if (!database->monitors_promoted || !database->monitors_unpromoted)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_MONITOR_MISSING,
-			database->name, "it is not monitored in the role %s",
+		    RULE_TEXT(
+			"pcs resource update %s %s=<VALUE>   # an empty value restores the default",
+			database->name, invalid_parameter(database)) },
+		{ !database->is_promotable, FINDING_NOT_PROMOTABLE,
+		    _("it is not a promotable clone"),
+		    FORMATTED(database->clone[0] == '\0'
+				  ? "pcs resource promotable %s"
+				  : "pcs resource meta %s promotable=true",
+			database->clone[0] == '\0' ? database->name
+						   : database->clone) },
+		{ !database->monitors_promoted ||
+			!database->monitors_unpromoted,
+		    FINDING_MONITOR_MISSING,
+		    RULE_TEXT("it is not monitored in the role %s",
 			database->monitors_promoted ? "Unpromoted"
 						    : "Promoted"),
-		    "pcs resource op add %s monitor interval=%s role=%s",
-		    database->name, database->monitors_promoted ? "4s" : "3s",
-		    database->monitors_promoted ? "Unpromoted" : "Promoted");
-	if (!database->demotes_on_failure)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_PROMOTE_ON_FAIL,
+		    FORMATTED(
+			"pcs resource op add %s monitor interval=%s role=%s",
 			database->name,
-			"if a standby may not be promoted, it is restarted before another one is tried, which delays a failover by 3 s"),
-		    "pcs resource update %s " PLAN_STEP_PROMOTE,
-		    database->name);
+			database->monitors_promoted ? "4s" : "3s",
+			database->monitors_promoted ? "Unpromoted"
+						    : "Promoted") },
+		{ !database->demotes_on_failure, FINDING_PROMOTE_ON_FAIL,
+		    _("if a standby may not be promoted, it is restarted before another one is tried, which delays a failover by 3 s"),
+		    FORMATTED("pcs resource update %s " PLAN_STEP_PROMOTE,
+			database->name) },
+	};
+
+	RULES_APPLY(rules, database->name, findings);
 }
 
 static bool
@@ -340,63 +315,47 @@ is_bound(const struct cib *cib, const struct cib_vip *vip, bool by_order)
 	return false;
 }
 
-/*
- * Checks that constraints tie the virtual IP to the primary. Returns false
- * without findings if no database is configured.
- */
-static bool
-check_bonds(
-    const struct cib *cib, const struct cib_vip *vip, struct findings *findings)
-{
-	const char *clone = cib->databases[0].clone;
-	bool is_with = is_bound(cib, vip, false);
-	bool is_after = is_bound(cib, vip, true);
-
-	if (cib->ndatabases == 0)
-		return false;
-	if (!is_with)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_VIP_CONSTRAINT, vip->name,
-			"no constraint keeps %s on the primary's node",
-			vip->ip),
-		    "pcs constraint colocation add %s with Promoted %s",
-		    vip->whole, clone);
-	if (!is_after)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_VIP_CONSTRAINT, vip->name,
-			"%s may start before its node has a primary", vip->ip),
-		    "pcs constraint order promote %s then start %s", clone,
-		    vip->whole);
-	return is_with && is_after;
-}
-
 static void
 check_vip(const struct check_cluster *cluster, unsigned which,
     struct findings *findings)
 {
 	const struct cib *cib = &cluster->cib;
 	const struct cib_vip *vip = &cib->vips[which];
-	const char *owner = cluster->vip_owners[which];
-	bool is_bonded;
-
-	if (owner[0] != '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_VIP_IS_OWN_ADDRESS,
-			vip->name,
+	const char *owner = cluster->vip_owners[which],
+		   *clone = cib->databases[0].clone;
+	bool is_with = is_bound(cib, vip, false),
+	     is_after = is_bound(cib, vip, true);
+	const struct finding_rule rules[] = {
+		{ owner[0] != '\0', FINDING_VIP_IS_OWN_ADDRESS,
+		    RULE_TEXT(
 			"%s is %s's own address, which the node loses: choose a free address",
 			vip->ip, owner),
-		    "pcs resource update %s ip=<ADDRESS>", vip->name);
-	is_bonded = check_bonds(cib, vip, findings);
-	if (cluster->vip_has_failed[which])
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_VIP_FAILED, vip->name,
+		    FORMATTED(
+			"pcs resource update %s ip=<ADDRESS>", vip->name) },
+		{ cib->ndatabases > 0 && !is_with, FINDING_VIP_CONSTRAINT,
+		    RULE_TEXT("no constraint keeps %s on the primary's node",
+			vip->ip),
+		    FORMATTED(
+			"pcs constraint colocation add %s with Promoted %s",
+			vip->whole, clone) },
+		{ cib->ndatabases > 0 && !is_after, FINDING_VIP_CONSTRAINT,
+		    RULE_TEXT(
+			"%s may start before its node has a primary", vip->ip),
+		    FORMATTED("pcs constraint order promote %s then start %s",
+			clone, vip->whole) },
+		{ cluster->vip_has_failed[which], FINDING_VIP_FAILED,
+		    RULE_TEXT(
 			"%s failed to start and is on no node: clients cannot reach the database through it",
 			vip->ip),
-		    "crm_mon -1   # shows why; then: pcs resource cleanup %s",
-		    vip->name);
-	else if (is_bonded)
-		findings_add(findings, SEVERITY_OK, vip->name,
-		    "%s follows the primary", vip->ip);
+		    RULE_TEXT(
+			"crm_mon -1   # shows why; then: pcs resource cleanup %s",
+			vip->name) },
+		{ !cluster->vip_has_failed[which] && is_with && is_after,
+		    RULE_PASSED, RULE_TEXT("%s follows the primary", vip->ip),
+		    NULL },
+	};
+
+	RULES_APPLY(rules, vip->name, findings);
 }
 
 void
@@ -404,25 +363,20 @@ decide_check_cluster(const struct check_facts *facts, struct findings *findings)
 {
 	const struct cib *cib = &facts->cluster.cib;
 
-	if (facts->cluster.is_late) {
-		findings_raise(findings, FINDING_PACEMAKER_SILENT, subject,
-		    "cibadmin timed out: the host is busy, or Pacemaker hangs");
-		return;
-	}
-	if (!facts->cluster.is_there) {
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_PACEMAKER_SILENT, subject,
-			"%s", facts->cluster.why.text),
-		    "%s",
+	const struct finding_rule silence[] = {
+		{ facts->cluster.is_late, FINDING_PACEMAKER_SILENT,
+		    _("cibadmin timed out: the host is busy, or Pacemaker hangs"),
+		    NULL },
+		{ !facts->cluster.is_there, FINDING_PACEMAKER_SILENT,
+		    facts->cluster.why.text,
 		    facts->corosync.is_known
 			? "pcs cluster start"
-			: _("it starts when this server joins a cluster"));
+			: _("it starts when this server joins a cluster") },
+	};
+
+	if (RULES_APPLY_FIRST(silence, subject, findings) != NULL)
 		return;
-	}
-	if (cib->is_too_large)
-		findings_raise(findings, FINDING_TOO_MANY_RESOURCES, subject,
-		    "there are too many resources or constraints to check: the findings below may be wrong");
-	check_fencing(cib, findings);
+
 	check_properties(cib, findings);
 	check_leftovers(cib, findings);
 	if (cib->ndatabases == 0)

@@ -41,6 +41,10 @@ void check_observe_vips(struct check_cluster *cluster);
 void decide_check_cluster(
     const struct check_facts *facts, struct findings *findings);
 
+/* Returns the database resource with this name, or NULL. */
+const struct cib_database *decide_check_resource(
+    const struct cib *cib, const char *name);
+
 /* Finds a constraint that "pcs resource move" or "ban" has left, and that would
  * prevent a switchover. to: the requested node, or "" for the best standby.
  * Returns the constraint, or NULL if there is none. */

@@ -29,38 +29,32 @@
 unsigned
 corosync_parse_sbd_timeout_s(const char *text)
 {
+	g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
 	unsigned found = 0;
 
-	while (text != NULL && *text != '\0') {
-		text += strspn(text, " \t");
-		if (strncmp(text, SBD_VARIABLE, strlen(SBD_VARIABLE)) == 0) {
-			text += strlen(SBD_VARIABLE);
-			if (*text == '"' || *text == '\'')
-				text++;
-			/* As in a shell, the last assignment counts. */
-			found = (unsigned)strtoul(text, NULL, 10);
+	/* As in a shell, the last assignment counts. */
+	for (char **line = lines; *line != NULL; line++)
+		if (g_str_has_prefix(g_strchug(*line), SBD_VARIABLE)) {
+			const char *value = *line + strlen(SBD_VARIABLE);
+
+			found = (unsigned)strtoul(
+			    value + strspn(value, "\"'"), NULL, 10);
 		}
-		text = strchr(text, '\n');
-		if (text != NULL)
-			text++;
-	}
 	return found;
 }
 
 unsigned
 corosync_sbd_timeout_s(void)
 {
-	static const char *const directories[] = { "/etc/sysconfig",
-		"/etc/default" };
-	static char text[65536];
-	unsigned found = 0;
+	unsigned found;
 
 	if (!proc_daemon_runs("sbd", NULL))
 		return 0;
-	for (unsigned i = 0; i < 2 && found == 0; i++)
-		if (small_file_read(directories[i], "sbd", text, sizeof(text)) >
-		    0)
-			found = corosync_parse_sbd_timeout_s(text);
+	found = corosync_parse_sbd_timeout_s(
+	    host_read_file("/etc/sysconfig", "sbd"));
+	if (found == 0)
+		found = corosync_parse_sbd_timeout_s(
+		    host_read_file("/etc/default", "sbd"));
 	return found != 0 ? found : SBD_DEFAULT_S;
 }
 
@@ -89,6 +83,7 @@ check_gateway_section(
 
 #define DEVICE_MS       10000 /* corosync's defaults */
 #define SYNC_TIMEOUT_MS 30000
+#define RUNTIME         "runtime.config.totem."
 #define GATEWAY         "quorum.device.gateway."
 
 /* Reads the settings in effect, including values that corosync has computed. */
@@ -108,40 +103,34 @@ read_cmap(struct settings *settings, bool *ret_is_late)
 	return true;
 }
 
-/*
- * Counts the nodes for which Pacemaker has no name. If corosync.conf gives a
- * node no name, Pacemaker uses its ring0_addr, unless that is an IP address.
- */
-static unsigned
-count_nameless(const struct settings *settings, unsigned nnodes)
-{
-	unsigned n = 0;
-
-	for (unsigned node = 0; node < nnodes; node++) {
-		const char *link =
-		    settings_of_node(settings, node, "ring0_addr");
-
-		n += settings_of_node(settings, node, "name") == NULL &&
-		     (link == NULL || items_is_ip(link));
-	}
-	return n;
-}
-
+/* If corosync.conf gives a node no name, Pacemaker uses its ring0_addr, unless
+ * that is an IP address. */
 static void
-list_nodes(const struct settings *settings, struct check_corosync *corosync)
+add_node(const struct settings *settings, unsigned i,
+    struct check_corosync *corosync)
 {
-	for (unsigned i = 0; i < corosync->nnodes && i < SETTINGS_NODES_MAX;
-	     i++) {
-		struct check_node *node = &corosync->nodes[i];
-		const char *id = settings_of_node(settings, i, "nodeid");
-		const char *name = settings_of_node(settings, i, "name");
+	const char *id = settings_of_node(settings, i, "nodeid");
+	const char *name = settings_of_node(settings, i, "name");
+	const char *votes = settings_of_node(settings, i, "quorum_votes");
 
-		if (name == NULL)
-			name = settings_of_node(settings, i, "ring0_addr");
-		if (id == NULL || name == NULL)
-			continue;
-		node->id = strtol(id, NULL, 10);
-		snprintf(node->name, sizeof(node->name), "%.63s", name);
+	if (name == NULL) {
+		name = settings_of_node(settings, i, "ring0_addr");
+		corosync->nnameless += name == NULL || items_is_ip(name);
+	}
+	if (id != NULL && name != NULL && i < SETTINGS_NODES_MAX) {
+		corosync->nodes[i].id = strtol(id, NULL, 10);
+		g_strlcpy(corosync->nodes[i].name, name,
+		    sizeof(corosync->nodes[i].name));
+	}
+	if (corosync->votes[0] == '\0' && votes != NULL &&
+	    strcmp(votes, "1") != 0)
+		g_strlcpy(corosync->votes, votes, sizeof(corosync->votes));
+	for (unsigned link = 0; link < CONFIG_ADDRESSES_MAX; link++) {
+		const char *address = settings_of_node(
+		    settings, i, FORMATTED("ring%u_addr", link));
+
+		if (address != NULL)
+			TEXT_APPEND(corosync->addresses, " %s", address);
 	}
 }
 
@@ -175,22 +164,6 @@ find_mistaken(const struct settings *settings, struct check_corosync *corosync)
 	}
 }
 
-/*
- * Copies the first value of quorum_votes that is not 1, or "" if there is none.
- */
-static void
-find_votes(const struct settings *settings, unsigned nnodes, char ret_votes[8])
-{
-	ret_votes[0] = '\0';
-	for (unsigned node = 0; node < nnodes && ret_votes[0] == '\0'; node++) {
-		const char *votes =
-		    settings_of_node(settings, node, "quorum_votes");
-
-		if (votes != NULL && strcmp(votes, "1") != 0)
-			snprintf(ret_votes, 8, "%.7s", votes);
-	}
-}
-
 /* Finds the error with which corosync would refuse its configuration at the
  * next start. */
 static void
@@ -204,24 +177,6 @@ test_file(struct why *ret_refusal)
 	if (!tool_run(argv, &tool, &why) && tool.exit_status > 0 &&
 	    corosync_find_error(tool.output, message, sizeof(message)))
 		why_set(ret_refusal, "%s", message);
-}
-
-static void
-list_addresses(const struct settings *settings, struct check_corosync *corosync)
-{
-	for (unsigned node = 0; node < corosync->nnodes; node++)
-		for (unsigned link = 0; link < CONFIG_ADDRESSES_MAX; link++) {
-			size_t n = strlen(corosync->addresses);
-			const char *address;
-			char key[24];
-
-			snprintf(key, sizeof(key), "ring%u_addr", link);
-			address = settings_of_node(settings, node, key);
-			if (address != NULL)
-				snprintf(corosync->addresses + n,
-				    sizeof(corosync->addresses) - n, " %s",
-				    address);
-		}
 }
 
 static void
@@ -239,20 +194,14 @@ fill_timings(const struct settings *settings, struct check_corosync *corosync)
 	    settings_number(settings, "quorum.device.timeout", DEVICE_MS);
 	corosync->sync_timeout_ms = settings_number(
 	    settings, "quorum.device.sync_timeout", SYNC_TIMEOUT_MS);
-}
-
-/* Reads how many lost packets Corosync tolerates.  These values are known only
- * while it runs. */
-static void
-fill_loss_limits(
-    const struct settings *settings, struct check_corosync *corosync)
-{
-	corosync->retransmits = settings_number(settings,
-	    "runtime.config.totem.token_retransmits_before_loss_const", 0);
+	/* How many lost packets Corosync tolerates is known only while it runs.
+	 */
+	corosync->retransmits = settings_number(
+	    settings, RUNTIME "token_retransmits_before_loss_const", 0);
 	corosync->ping_interval_ms = settings_number(
-	    settings, "runtime.config.totem.interface.0.knet_ping_interval", 0);
+	    settings, RUNTIME "interface.0.knet_ping_interval", 0);
 	corosync->ping_timeout_ms = settings_number(
-	    settings, "runtime.config.totem.interface.0.knet_ping_timeout", 0);
+	    settings, RUNTIME "interface.0.knet_ping_timeout", 0);
 }
 
 static void
@@ -274,7 +223,7 @@ fill_quorum(const struct settings *settings, struct check_corosync *corosync)
 					    : KNOWN_NO;
 	corosync->has_provider =
 	    settings_find(settings, "quorum.provider") != NULL;
-	find_votes(settings, corosync->nnodes, corosync->votes);
+
 	corosync->expected_votes =
 	    settings_number(settings, "quorum.expected_votes", 0);
 	corosync->device_votes =
@@ -322,14 +271,13 @@ check_observe_corosync(struct check_corosync *ret_corosync)
 		return;
 	ret_corosync->nnodes = settings_nodes(&settings);
 	ret_corosync->nlinks = settings_links(&settings);
-	ret_corosync->nnameless =
-	    count_nameless(&settings, ret_corosync->nnodes);
+
 	if (ret_corosync->runs)
 		find_mistaken(&settings, ret_corosync);
-	list_nodes(&settings, ret_corosync);
-	list_addresses(&settings, ret_corosync);
+	for (unsigned i = 0; i < ret_corosync->nnodes; i++)
+		add_node(&settings, i, ret_corosync);
 	fill_timings(&settings, ret_corosync);
-	fill_loss_limits(&settings, ret_corosync);
+
 	fill_quorum(&settings, ret_corosync);
 	ret_corosync->sbd_watchdog_s = corosync_sbd_timeout_s();
 	if (strcmp(ret_corosync->device, "gateway") == 0)
@@ -411,80 +359,6 @@ decide_check_corosync_lease_ms(const struct check_corosync *corosync)
 	return corosync->is_known ? check_corosync_times(corosync).lease_ms : 0;
 }
 
-/*
- * Reports an expected_votes that is too low, for example because it was set
- * before the quorum device was added. The setting is unnecessary, because
- * Corosync counts the votes in nodelist itself.
- */
-static void
-check_expected_votes(
-    const struct check_corosync *corosync, struct findings *findings)
-{
-	long expected = corosync->expected_votes;
-	long device = !has_device(corosync)        ? 0
-		      : corosync->device_votes < 0 ? 1
-						   : corosync->device_votes;
-
-	if (expected == 0 || expected >= (long)corosync->nnodes + device)
-		return;
-	findings_set_remedy(
-	    findings_raise(findings, FINDING_EXPECTED_VOTES, subject,
-		"expected_votes is %ld, and the nodes%s have %ld votes: %s",
-		expected, device > 0 ? _(" and the quorum device") : "",
-		(long)corosync->nnodes + device,
-		device > 0 && expected - device < 2
-		    ? _("corosync will not start again with it")
-		    : _("less than a majority could be quorate")),
-	    "in /etc/corosync/corosync.conf, quorum: remove expected_votes; then pcs cluster sync && pcs cluster reload corosync");
-}
-
-static void
-check_names(const struct check_corosync *corosync, struct findings *findings)
-{
-	if (corosync->nnameless == 0)
-		return;
-	findings_set_remedy(
-	    findings_raise(findings, FINDING_NAMELESS_NODES, subject,
-		"%u of %u nodes of corosync.conf have no name: fence_gaussha lists their addresses, which Pacemaker does not know, so they cannot be fenced",
-		corosync->nnameless, corosync->nnodes),
-	    "in /etc/corosync/corosync.conf, nodelist, each node: name: as crm_node -l has it; then pcs cluster sync && pcs cluster reload corosync");
-}
-
-/* Reports a new node that Pacemaker takes for a removed one with the same node
- * id.  The keepers remove the old name once the new node has left. */
-static void
-check_mistaken(const struct check_corosync *corosync, struct findings *findings)
-{
-	const char *node = corosync->mistaken, *old = corosync->mistaken_for;
-
-	if (node[0] == '\0')
-		return;
-	findings_set_remedy(
-	    findings_raise(findings, FINDING_REUSED_NODE_ID, subject,
-		"%s has the node id of %s, which was removed, and Pacemaker takes it for %s: %s stays pending",
-		node, old, old, node),
-	    "pcs cluster stop & sleep 2; pcs cluster kill; wait   # on %s; when crm_node -l does not show %s any more, on %s: pcs cluster start",
-	    node, old, node);
-}
-
-/* Checks that every node has one vote, as the keepers and gaussha-quorumd
- * assume. */
-static void
-check_votes(const struct check_corosync *corosync, struct findings *findings)
-{
-	if (!corosync->has_provider)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_NO_VOTE_PROVIDER, subject,
-			"it counts no votes: no node has quorum, and nothing is started"),
-		    "in /etc/corosync/corosync.conf, quorum: provider: corosync_votequorum; then pcs cluster sync && pcs cluster stop --all && pcs cluster start --all");
-	if (corosync->votes[0] != '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_NODE_VOTES, subject,
-			"a node has %s votes instead of one: without it the others may have no quorum",
-			corosync->votes),
-		    "in /etc/corosync/corosync.conf, nodelist: remove quorum_votes; then pcs cluster sync && pcs cluster reload corosync");
-}
-
 static bool
 lacks_node(const struct check_facts *facts)
 {
@@ -546,45 +420,62 @@ report_no_device(const struct check_facts *facts, struct findings *findings)
 	decide_check_corosync_prefer_node(facts, finding);
 }
 
-/*
- * Reports two_node. The remedy sets it to 0, which Corosync applies
- * immediately; some versions would not notice if the line were removed instead.
- */
-static void
-check_two_node(const struct check_corosync *corosync, struct findings *findings)
-{
-	if (corosync->two_node)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_QUORUM_OPTION, subject,
-			"two_node lets two parts of a cluster be quorate at the same time: a node that is alone must not continue"),
-		    "in /etc/corosync/corosync.conf, quorum: two_node: 0; then pcs cluster sync && pcs cluster reload corosync");
-}
+/* Features of votequorum that Corosync reads only when it starts. */
+#define FEATURE_RULE(corosync, name)                                                                                                                                                        \
+	{                                                                                                                                                                                   \
+		(corosync)->name, FINDING_QUORUM_OPTION,                                                                                                                                    \
+		    RULE_TEXT(                                                                                                                                                              \
+			"%s lets two parts of a cluster be quorate at the same time: a node that is alone must not continue",                                                               \
+			#name),                                                                                                                                                             \
+		    RULE_TEXT(                                                                                                                                                              \
+			"in /etc/corosync/corosync.conf, quorum: remove %s; then pcs cluster sync; when the service may be interrupted: pcs cluster stop --all && pcs cluster start --all", \
+			#name)                                                                                                                                                              \
+	}
 
-/*
- * Reports features of votequorum that let two partitions be quorate at once.
- * Corosync reads their settings only when it starts.
- */
 static void
-check_features(const struct check_corosync *corosync, struct findings *findings)
+check_votes(const struct check_facts *facts, struct findings *findings)
 {
-	const struct {
-		bool is_set;
-		const char *name;
-	} features[] = {
-		{ corosync->auto_tie_breaker, "auto_tie_breaker" },
-		{ corosync->last_man_standing, "last_man_standing" },
-		{ corosync->allow_downscale, "allow_downscale" },
+	const struct check_corosync *corosync = &facts->corosync;
+	long expected = corosync->expected_votes;
+	long device = !has_device(corosync)        ? 0
+		      : corosync->device_votes < 0 ? 1
+						   : corosync->device_votes;
+	const struct finding_rule rules[] = {
+		/* Corosync applies two_node: 0 immediately; some versions would
+		   not notice if the line were removed instead. */
+		{ corosync->two_node &&
+			!decide_check_corosync_awaits_node(facts),
+		    FINDING_QUORUM_OPTION,
+		    _("two_node lets two parts of a cluster be quorate at the same time: a node that is alone must not continue"),
+		    _("in /etc/corosync/corosync.conf, quorum: two_node: 0; then pcs cluster sync && pcs cluster reload corosync") },
+		{ !corosync->has_provider, FINDING_NO_VOTE_PROVIDER,
+		    _("it counts no votes: no node has quorum, and nothing is started"),
+		    _("in /etc/corosync/corosync.conf, quorum: provider: corosync_votequorum; then pcs cluster sync && pcs cluster stop --all && pcs cluster start --all") },
+		/* The keepers and gaussha-quorumd assume one vote for each
+		   node. */
+		{ corosync->votes[0] != '\0', FINDING_NODE_VOTES,
+		    RULE_TEXT(
+			"a node has %s votes instead of one: without it the others may have no quorum",
+			corosync->votes),
+		    _("in /etc/corosync/corosync.conf, nodelist: remove quorum_votes; then pcs cluster sync && pcs cluster reload corosync") },
+		FEATURE_RULE(corosync, auto_tie_breaker),
+		FEATURE_RULE(corosync, last_man_standing),
+		FEATURE_RULE(corosync, allow_downscale),
+		/* It may have been set before the quorum device was added.
+		   Corosync counts the votes in nodelist itself. */
+		{ expected != 0 && expected < (long)corosync->nnodes + device,
+		    FINDING_EXPECTED_VOTES,
+		    RULE_TEXT(
+			"expected_votes is %ld, and the nodes%s have %ld votes: %s",
+			expected, device > 0 ? _(" and the quorum device") : "",
+			(long)corosync->nnodes + device,
+			device > 0 && expected - device < 2
+			    ? _("corosync will not start again with it")
+			    : _("less than a majority could be quorate")),
+		    _("in /etc/corosync/corosync.conf, quorum: remove expected_votes; then pcs cluster sync && pcs cluster reload corosync") },
 	};
 
-	for (size_t i = 0; i < sizeof(features) / sizeof(features[0]); i++)
-		if (features[i].is_set)
-			findings_set_remedy(
-			    findings_raise(findings, FINDING_QUORUM_OPTION,
-				subject,
-				"%s lets two parts of a cluster be quorate at the same time: a node that is alone must not continue",
-				features[i].name),
-			    "in /etc/corosync/corosync.conf, quorum: remove %s; then pcs cluster sync; when the service may be interrupted: pcs cluster stop --all && pcs cluster start --all",
-			    features[i].name);
+	RULES_APPLY(rules, subject, findings);
 }
 
 /* Sets the remedy to gaussha quorum enable, which corrects the votes and also
@@ -644,91 +535,71 @@ check_device_votes(const struct check_facts *facts, struct findings *findings)
 static void
 check_device(const struct check_corosync *corosync, struct findings *findings)
 {
-	if (corosync->sync_timeout_ms > SYNC_TIMEOUT_MAX)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_SYNC_TIMEOUT, subject,
+	struct why why = { "" };
+	const struct finding_rule rules[] = {
+		{ corosync->sync_timeout_ms > SYNC_TIMEOUT_MAX,
+		    FINDING_SYNC_TIMEOUT,
+		    RULE_TEXT(
 			"the cluster may pause for sync_timeout = %ld ms at every membership change, until the quorum device answers",
 			corosync->sync_timeout_ms),
-		    "in /etc/corosync/corosync.conf, quorum, device: sync_timeout: 2000; then pcs cluster sync && pcs cluster reload corosync");
-	if (corosync->wait_for_all != KNOWN_NO)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_WAIT_FOR_ALL, subject,
-			"wait_for_all is not set to 0: after a full stop a healthy majority would wait for every node"),
-		    "in /etc/corosync/corosync.conf, quorum: wait_for_all: 0; then pcs cluster sync && pcs cluster reload corosync");
-}
-
-static void
-check_sbd(const struct check_corosync *corosync, struct findings *findings)
-{
-	struct why why;
-
-	if (decide_sbd_allows(
-		corosync->sbd_watchdog_s, corosync->sync_timeout_ms, &why))
-		return;
-	findings_set_remedy(findings_raise(findings, FINDING_SBD_TIMEOUT,
-				subject, "%s", why.text),
-	    "in /etc/sysconfig/sbd or /etc/default/sbd: SBD_WATCHDOG_TIMEOUT, or in /etc/corosync/corosync.conf, quorum, device: sync_timeout: 2000; on every node, then stop and start the cluster");
-}
-
-static void
-check_section(const struct check_corosync *corosync, struct findings *findings)
-{
-	if (corosync->section_error.text[0] != '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_DEVICE_INVALID, subject,
+		    _("in /etc/corosync/corosync.conf, quorum, device: sync_timeout: 2000; then pcs cluster sync && pcs cluster reload corosync") },
+		{ corosync->wait_for_all != KNOWN_NO, FINDING_WAIT_FOR_ALL,
+		    _("wait_for_all is not set to 0: after a full stop a healthy majority would wait for every node"),
+		    _("in /etc/corosync/corosync.conf, quorum: wait_for_all: 0; then pcs cluster sync && pcs cluster reload corosync") },
+		{ !decide_sbd_allows(corosync->sbd_watchdog_s,
+		      corosync->sync_timeout_ms, &why),
+		    FINDING_SBD_TIMEOUT, why.text,
+		    _("in /etc/sysconfig/sbd or /etc/default/sbd: SBD_WATCHDOG_TIMEOUT, or in /etc/corosync/corosync.conf, quorum, device: sync_timeout: 2000; on every node, then stop and start the cluster") },
+		{ corosync->section_error.text[0] != '\0',
+		    FINDING_DEVICE_INVALID,
+		    RULE_TEXT(
 			"the quorum device gives half of the nodes no vote: %s",
 			corosync->section_error.text),
-		    "gaussha quorum enable --gateway ADDRESS  # on every node");
-	if (corosync->hint.text[0] != '\0')
-		findings_raise(findings, FINDING_DEVICE_HINT, subject,
-		    "the quorum device warns: %s", corosync->hint.text);
-}
+		    _("gaussha quorum enable --gateway ADDRESS  # on every node") },
+		{ corosync->hint.text[0] != '\0', FINDING_DEVICE_HINT,
+		    RULE_TEXT(
+			"the quorum device warns: %s", corosync->hint.text),
+		    NULL },
+	};
 
-/* The declaration of a single gateway counts only while that gateway relays
- * messages between the nodes, in both directions. */
-static void
-check_relay(const struct check_facts *facts, struct findings *findings)
-{
-	const char *relay = facts->gateway.relay;
-
-	if (!facts->corosync.is_single || facts->corosync.nnodes % 2 == 1 ||
-	    relay[0] == '\0' || strcmp(relay, "not tried") == 0)
-		return;
-	if (strcmp(relay, "works") == 0)
-		findings_add(findings, SEVERITY_OK, subject,
-		    "the gateway relays between the nodes");
-	else
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_GATEWAY_RELAY, subject,
-			"the gateway as a relay between the nodes: %s; so its declaration as a single device does not count, and writes wait if the standby of a pair is lost",
-			relay),
-		    "let the gateway route packets back to the same network, or run gaussha quorum declare none");
+	RULES_APPLY(rules, subject, findings);
 }
 
 static void
 check_gateway(const struct check_facts *facts, struct findings *findings)
 {
 	const struct check_gateway *gateway = &facts->gateway;
+	const char *relay = gateway->relay;
+	const struct finding_rule answers[] = {
+		{ gateway->is_late, FINDING_GATEWAY_UNKNOWN,
+		    _("Pacemaker timed out: it is unknown whether the gateway answers"),
+		    NULL },
+		{ !gateway->is_published, FINDING_DEVICE_SILENT,
+		    _("the quorum device (gaussha-quorumd) does not report whether the gateway answers"),
+		    _("systemctl enable --now gaussha-quorumd; its log: journalctl -u gaussha-quorumd") },
+		{ gateway->nanswering == 0, FINDING_GATEWAY_SILENT,
+		    _("no gateway answers: a node that is left alone stops"),
+		    _("ping it; or on every node gaussha quorum enable --gateway ADDRESS, with another") },
+		{ true, RULE_PASSED,
+		    RULE_TEXT("gateways that answer: %u", gateway->nanswering),
+		    NULL },
+	};
+	const struct finding_rule relays[] = {
+		{ strcmp(relay, "works") == 0, RULE_PASSED,
+		    _("the gateway relays between the nodes"), NULL },
+		{ relay[0] != '\0' && strcmp(relay, "not tried") != 0,
+		    FINDING_GATEWAY_RELAY,
+		    RULE_TEXT(
+			"the gateway as a relay between the nodes: %s; so its declaration as a single device does not count, and writes wait if the standby of a pair is lost",
+			relay),
+		    _("let the gateway route packets back to the same network, or run gaussha quorum declare none") },
+	};
 
-	if (!facts->corosync.runs || !facts->cluster.is_there)
-		return;
-	if (gateway->is_late)
-		findings_raise(findings, FINDING_GATEWAY_UNKNOWN, subject,
-		    "Pacemaker timed out: it is unknown whether the gateway answers");
-	else if (!gateway->is_published)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_DEVICE_SILENT, subject,
-			"the quorum device (gaussha-quorumd) does not report whether the gateway answers"),
-		    "systemctl enable --now gaussha-quorumd; its log: journalctl -u gaussha-quorumd");
-	else if (gateway->nanswering == 0)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_GATEWAY_SILENT, subject,
-			"no gateway answers: a node that is left alone stops"),
-		    "ping it; or on every node gaussha quorum enable --gateway ADDRESS, with another");
-	else
-		findings_add(findings, SEVERITY_OK, subject,
-		    "gateways that answer: %u", gateway->nanswering);
-	check_relay(facts, findings);
+	RULES_APPLY_FIRST(answers, subject, findings);
+	/* The declaration of a single gateway counts only while that gateway
+	 * relays messages between the nodes, in both directions. */
+	if (facts->corosync.is_single && facts->corosync.nnodes % 2 == 0)
+		RULES_APPLY_FIRST(relays, subject, findings);
 }
 
 static void
@@ -736,50 +607,14 @@ check_quorum(const struct check_facts *facts, struct findings *findings)
 {
 	const struct check_corosync *corosync = &facts->corosync;
 
-	if (!decide_check_corosync_awaits_node(facts))
-		check_two_node(corosync, findings);
-	check_votes(corosync, findings);
-	check_features(corosync, findings);
-	check_expected_votes(corosync, findings);
+	check_votes(facts, findings);
 	if (has_gateway(corosync)) {
 		check_device_votes(facts, findings);
 		check_device(corosync, findings);
-		check_sbd(corosync, findings);
-		check_section(corosync, findings);
-		check_gateway(facts, findings);
+		if (corosync->runs && facts->cluster.is_there)
+			check_gateway(facts, findings);
 	} else if (!has_device(corosync) && corosync->nnodes % 2 == 0)
 		report_no_device(facts, findings);
-}
-
-static void
-check_loss(const struct check_corosync *corosync, struct findings *findings)
-{
-	bool is_known = corosync->ping_interval_ms > 0;
-
-	if (!is_known || (corosync->retransmits >= RETRANSMITS_MIN &&
-			     corosync->ping_timeout_ms >=
-				 PINGS_MIN * corosync->ping_interval_ms))
-		return;
-	findings_set_remedy(
-	    findings_raise(findings, FINDING_PACKET_LOSS_TIMERS, subject,
-		"a network that loses packets, for example because of a bad cable, would interrupt the membership again and again, and with it the service"),
-	    "in /etc/corosync/corosync.conf, totem: link_mode: active; token_retransmits_before_loss_const: 10; interface { linknumber: 0; knet_ping_interval: 200; knet_ping_timeout: 800; knet_pong_count: 1 }, each on its own line; then pcs cluster sync && pcs cluster reload corosync");
-}
-
-static void
-check_links(const struct check_corosync *corosync, struct findings *findings)
-{
-	if (corosync->nlinks < 2)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_SINGLE_LINK, subject,
-			"it has one link: when that network fails, so does the cluster"),
-		    "pcs cluster link add NODE=ADDRESS...");
-	if (!corosync->is_encrypted)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_COROSYNC_UNENCRYPTED,
-			subject,
-			"it is not encrypted: any host that can send to its network can impersonate a keeper"),
-		    "pcs cluster config update crypto cipher=aes256 hash=sha256");
 }
 
 void
@@ -787,34 +622,59 @@ decide_check_corosync(
     const struct check_facts *facts, struct findings *findings)
 {
 	const struct check_corosync *corosync = &facts->corosync;
-
-	if (corosync->refusal.text[0] != '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_COROSYNC_INVALID, subject,
-			"it will not start with its corosync.conf: %s",
+	const char *node = corosync->mistaken, *old = corosync->mistaken_for;
+	const struct finding_rule file[] = {
+		{ corosync->refusal.text[0] != '\0', FINDING_COROSYNC_INVALID,
+		    RULE_TEXT("it will not start with its corosync.conf: %s",
 			corosync->refusal.text),
-		    "corosync -t   # until it reports no error");
-	if (!corosync->is_known && corosync->refusal.text[0] != '\0')
+		    _("corosync -t   # until it reports no error") },
+		{ !corosync->is_known, FINDING_NO_CLUSTER,
+		    _("this server belongs to no cluster, or /etc/corosync/corosync.conf cannot be read"),
+		    _("gaussha create NODE...   # on one node; where a database with standbys already runs: gaussha adopt; to join a cluster: gaussha add, on one of its nodes") },
+	};
+	const struct finding_rule members[] = {
+		{ corosync->is_late, FINDING_COROSYNC_SILENT,
+		    _("corosync-cmapctl timed out: the host is busy, or corosync hangs"),
+		    NULL },
+		{ !corosync->is_late && !corosync->runs,
+		    FINDING_COROSYNC_SILENT, _("it does not run here"),
+		    "pcs cluster start" },
+		{ corosync->nnameless > 0, FINDING_NAMELESS_NODES,
+		    RULE_TEXT(
+			"%u of %u nodes of corosync.conf have no name: fence_gaussha lists their addresses, which Pacemaker does not know, so they cannot be fenced",
+			corosync->nnameless, corosync->nnodes),
+		    _("in /etc/corosync/corosync.conf, nodelist, each node: name: as crm_node -l has it; then pcs cluster sync && pcs cluster reload corosync") },
+		/* The keepers remove the old name once the new node has left.
+		 */
+		{ node[0] != '\0', FINDING_REUSED_NODE_ID,
+		    RULE_TEXT(
+			"%s has the node id of %s, which was removed, and Pacemaker takes it for %s: %s stays pending",
+			node, old, old, node),
+		    RULE_TEXT(
+			"pcs cluster stop & sleep 2; pcs cluster kill; wait   # on %s; when crm_node -l does not show %s any more, on %s: pcs cluster start",
+			node, old, node) },
+	};
+	const struct finding_rule links[] = {
+		{ corosync->ping_interval_ms > 0 &&
+			(corosync->retransmits < RETRANSMITS_MIN ||
+			    corosync->ping_timeout_ms <
+				PINGS_MIN * corosync->ping_interval_ms),
+		    FINDING_PACKET_LOSS_TIMERS,
+		    _("a network that loses packets, for example because of a bad cable, would interrupt the membership again and again, and with it the service"),
+		    _("in /etc/corosync/corosync.conf, totem: link_mode: active; token_retransmits_before_loss_const: 10; interface { linknumber: 0; knet_ping_interval: 200; knet_ping_timeout: 800; knet_pong_count: 1 }, each on its own line; then pcs cluster sync && pcs cluster reload corosync") },
+		{ corosync->nlinks < 2, FINDING_SINGLE_LINK,
+		    _("it has one link: when that network fails, so does the cluster"),
+		    "pcs cluster link add NODE=ADDRESS..." },
+		{ !corosync->is_encrypted, FINDING_COROSYNC_UNENCRYPTED,
+		    _("it is not encrypted: any host that can send to its network can impersonate a keeper"),
+		    "pcs cluster config update crypto cipher=aes256 hash=sha256" },
+	};
+
+	RULES_APPLY_FIRST(file, subject, findings);
+	if (!corosync->is_known)
 		return;
-	if (!corosync->is_known) {
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_NO_CLUSTER, subject,
-			"this server belongs to no cluster, or /etc/corosync/corosync.conf cannot be read"),
-		    "gaussha create NODE...   # on one node; where a database with standbys already runs: gaussha adopt; to join a cluster: gaussha add, on one of its nodes");
-		return;
-	}
-	if (corosync->is_late)
-		findings_raise(findings, FINDING_COROSYNC_SILENT, subject,
-		    "corosync-cmapctl timed out: the host is busy, or corosync hangs");
-	else if (!corosync->runs)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_COROSYNC_SILENT, subject,
-			"it does not run here"),
-		    "pcs cluster start");
-	check_names(corosync, findings);
-	check_mistaken(corosync, findings);
+	RULES_APPLY(members, subject, findings);
 	decide_check_tolerance(facts, findings);
 	check_quorum(facts, findings);
-	check_loss(corosync, findings);
-	check_links(corosync, findings);
+	RULES_APPLY(links, subject, findings);
 }

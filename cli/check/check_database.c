@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/check_database.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -174,25 +175,20 @@ static void
 find_strangers(
     const char *hba, const char *nodes, struct check_database *database)
 {
-	char hosts[8192], host[256];
+	g_autoptr(GString) hosts = g_string_new(nodes);
 	bool is_complete = nodes[0] != '\0';
 	struct ip address;
-	int n;
+	char host[256];
 
-	TEXT_COPY(hosts, nodes);
-	for (; sscanf(nodes, "%255s%n", host, &n) == 1; nodes += n)
+	for (int n; sscanf(nodes, "%255s%n", host, &n) == 1; nodes += n)
 		is_complete &= ip_parse(host, &address);
-	for (unsigned i = 0; !is_complete && i < database->nhosts; i++) {
-		size_t length = strlen(hosts);
-
-		snprintf(hosts + length, sizeof(hosts) - length, " %s",
-		    database->peers[i].host);
-	}
+	for (unsigned i = 0; !is_complete && i < database->nhosts; i++)
+		g_string_append_printf(hosts, " %s", database->peers[i].host);
 	for (unsigned i = 0; i < database->region.other.nhosts; i++)
-		items_append(
-		    hosts, sizeof(hosts), database->region.other.hosts[i]);
+		g_string_append_printf(
+		    hosts, " %s", database->region.other.hosts[i]);
 	database->nstrangers = hba_find_strangers(
-	    hba, database->owner, hosts, database->strangers);
+	    hba, database->owner, hosts->str, database->strangers);
 }
 
 /*
@@ -242,7 +238,7 @@ find_ports(const struct instance *instance, struct check_database *database)
 	/* Report nothing if there are included files, because they may override
 	 * the port. */
 	if (!conf_file_read(instance, "postgresql.conf", settings,
-		sizeof(settings) / sizeof(settings[0]), &why) ||
+		G_N_ELEMENTS(settings), &why) ||
 	    settings[0].found || settings[1].found || settings[2].found ||
 	    !instance_follow_server(&now))
 		return;
@@ -294,24 +290,6 @@ check_observe_database(const struct cib_database *of,
 	(void)restore_slot_find(&instance, ret_database->recovery_slot);
 }
 
-static void
-suggest_gs_guc(const struct examined_database *at, struct finding *finding,
-    const char *operation, const char *setting)
-{
-	findings_set_guc_remedy(finding, at->database->owner, at->of->datadir,
-	    operation, setting, "");
-}
-
-static void
-suggest_setting(const struct examined_database *at, struct finding *finding,
-    const char *name, const char *value)
-{
-	char setting[128];
-
-	snprintf(setting, sizeof(setting), "%s=%s", name, value);
-	suggest_gs_guc(at, finding, "reload", setting);
-}
-
 /*
  * Reports a harmful setting. If the setting is in an included file, the finding
  * gets no remedy, because gs_guc does not edit such files.
@@ -328,61 +306,40 @@ report_harmful(
 		? _("this node would not start again: ")
 		: "",
 	    harmful->what.text);
-	char setting[128];
 
-	if (harmful->safe == NULL || harmful->included[0] != '\0')
-		return;
-	snprintf(
-	    setting, sizeof(setting), "%s=%s", harmful->name, harmful->safe);
-	findings_set_guc_remedy(finding, at->database->owner, at->of->datadir,
-	    harmful->needs_restart ? "set" : "reload", setting,
-	    harmful->needs_restart ? _("on every node; then gaussha restart")
-				   : "");
+	if (harmful->safe != NULL && harmful->included[0] == '\0')
+		findings_set_remedy(finding, "%s",
+		    DATABASE_GS_GUC(at,
+			harmful->needs_restart ? "set" : "reload",
+			FORMATTED("%s=%s", harmful->name, harmful->safe),
+			harmful->needs_restart
+			    ? _("on every node; then gaussha restart")
+			    : ""));
 }
 
 /*
  * Reports harmful settings, except one that is already reported as the reason
- * why the node would not start.
+ * why the node would not start, and missing settings that are advised.
  */
 static void
 check_settings(const struct examined_database *at)
 {
 	const struct check_database *database = at->database;
 	struct harmful_setting harmful;
+	struct setting_advice advice;
 
 	for (unsigned i = 0;
 	     decide_setting_next_harmful(&database->settings, &i, &harmful);)
 		if (strcmp(harmful.what.text, database->files.start.cause) != 0)
 			report_harmful(at, &harmful);
-}
-
-static void
-check_defaults(const struct examined_database *at)
-{
-	struct setting_advice advice;
-
 	for (unsigned i = 0;
-	     decide_setting_next_advice(&at->database->settings, &i, &advice);)
+	     decide_setting_next_advice(&database->settings, &i, &advice);)
 		findings_set_remedy(
 		    findings_raise(at->findings, FINDING_SETTING_ADVISED,
 			at->of->name, "%s is not set: %s", advice.name,
 			advice.drawback),
 		    "gaussha set %s=%s --db %s --apply   # then gaussha restart --all",
 		    advice.name, advice.value, at->of->name);
-}
-
-/* Reports archive_mode without a destination, because a primary keeps all WAL
- * that it could not archive. */
-static void
-check_archive(const struct examined_database *at)
-{
-	if (at->database->archives_nowhere)
-		suggest_setting(at,
-		    findings_raise(at->findings, FINDING_ARCHIVE_WITHOUT_TARGET,
-			at->of->name,
-			"archive_mode is on here, but archive_command and archive_dest are not set: as the primary, this node keeps all WAL until its disk is full"),
-		    "archive_command",
-		    "'/usr/libexec/gaussha/gaussha-archive %p DIRECTORY/%f'");
 }
 
 /*
@@ -398,30 +355,6 @@ is_gap_handled(
 		if (strcmp(one->id, finding_kind(FINDING_ARCHIVE_GAP)->id) == 0)
 			return true;
 	return status->backup.when > gap->time;
-}
-
-static void
-check_archive_gap(const struct examined_database *at)
-{
-	const struct archived_gap *gap = &at->database->archive_gap;
-	const struct status_database *status = at->facts->keeper.databases;
-	struct finding *finding;
-
-	while (status != NULL && strcmp(status->name, at->of->name) != 0)
-		status = status->next;
-	if (gap->nmissing == 0 ||
-	    (status != NULL && is_gap_handled(status, gap)))
-		return;
-	finding = findings_raise(at->findings, FINDING_ARCHIVE_GAP,
-	    at->of->name,
-	    "the WAL archive has a gap, at which a restore of an older backup ends: %s is missing or damaged",
-	    gap->first);
-	if (status != NULL && status->has.backup)
-		findings_set_remedy(finding, "gaussha backup now");
-	else
-		findings_set_remedy(finding,
-		    "make a new base backup; then move the files before %s out of the archive",
-		    gap->next);
 }
 
 /*
@@ -448,76 +381,70 @@ check_own_levels(const struct examined_database *at)
 }
 
 /*
- * Returns whether the server can start with both hot_standby=on and several
- * recovery_parse_workers. openGauss before 5.1 and Lite servers cannot. For
- * later versions the result is unknown, because a Lite server may not identify
- * itself.
+ * openGauss before 5.1 and Lite servers cannot start with both hot_standby=on
+ * and several recovery_parse_workers. For later versions that is unknown,
+ * because a Lite server may not identify itself.
  */
-static enum known
-has_both(const struct check_database *database)
+static bool
+refuses_both(const struct check_database *database)
 {
 	return database->is_lite ||
-		       (database->release != 0 && database->release < 5001000)
-		   ? KNOWN_NO
-		   : KNOWN_NOT;
+	       (database->release != 0 && database->release < 5001000);
 }
 
-/* Checks whether hot_standby should be on or off.  The keeper can query a
- * standby in either case; hot_standby=off only shuts out clients. */
 static void
-check_hot_standby(const struct examined_database *at)
+check_service(const struct examined_database *at)
 {
 	const struct check_database *database = at->database;
-	enum known both =
-	    database->parse_workers > 1 ? has_both(database) : KNOWN_YES;
-
-	if (conf_value_is_on(database->hot_standby) && both == KNOWN_NO)
-		suggest_gs_guc(at,
-		    findings_raise(at->findings, FINDING_HOT_STANDBY_CONFLICT,
-			at->of->name,
+	const struct archived_gap *gap = &database->archive_gap;
+	const struct status_database *status =
+	    decide_check_keeper_find(&at->facts->keeper, at->of->name);
+	const struct finding_rule rules[] = {
+		{ at->of->allows_loss, FINDING_MAX_LAG_SET,
+		    _("max_lag_bytes is set: a failover can lose acknowledged commits"),
+		    NULL },
+		{ database->archives_nowhere, FINDING_ARCHIVE_WITHOUT_TARGET,
+		    _("archive_mode is on here, but archive_command and archive_dest are not set: as the primary, this node keeps all WAL until its disk is full"),
+		    DATABASE_GS_GUC(at, "reload",
+			"archive_command='/usr/libexec/gaussha/gaussha-archive %p DIRECTORY/%f'",
+			"") },
+		{ gap->nmissing > 0 &&
+			(status == NULL || !is_gap_handled(status, gap)),
+		    FINDING_ARCHIVE_GAP,
+		    RULE_TEXT(
+			"the WAL archive has a gap, at which a restore of an older backup ends: %s is missing or damaged",
+			gap->first),
+		    status != NULL && status->has.backup
+			? "gaussha backup now"
+			: RULE_TEXT(
+			      "make a new base backup; then move the files before %s out of the archive",
+			      gap->next) },
+		{ conf_value_is_on(database->hot_standby) &&
+			database->parse_workers > 1 && refuses_both(database),
+		    FINDING_HOT_STANDBY_CONFLICT,
+		    RULE_TEXT(
 			"hot_standby is on and recovery_parse_workers is %ld: this version does not start with both",
 			database->parse_workers),
-		    "set", "hot_standby=off");
-	else if (conf_value_is_off(database->hot_standby) && both == KNOWN_YES)
-		suggest_gs_guc(at,
-		    findings_raise(at->findings, FINDING_HOT_STANDBY_OFF,
-			at->of->name,
-			"hot_standby is off: clients can read from no standby; a change takes effect at the next start"),
-		    "set", "hot_standby=on");
-}
-
-/*
- * Reports that the resource parameter "uce_detection" has no effect. The
- * detection of uncorrectable memory errors relies on the crash report, which
- * the server writes only with enable_ffic_log=on.
- */
-static void
-check_crash_report(const struct examined_database *at)
-{
-	if (conf_value_is_off(at->database->enable_ffic_log) &&
-	    !conf_value_is_off(at->of->uce_detection))
-		findings_set_guc_remedy(
-		    findings_raise(at->findings, FINDING_CRASH_REPORT_OFF,
-			at->of->name,
+		    DATABASE_GS_GUC(at, "set", "hot_standby=off", "") },
+		/* The keeper can query a standby in either case. */
+		{ conf_value_is_off(database->hot_standby) &&
+			database->parse_workers <= 1,
+		    FINDING_HOT_STANDBY_OFF,
+		    _("hot_standby is off: clients can read from no standby; a change takes effect at the next start"),
+		    DATABASE_GS_GUC(at, "set", "hot_standby=on", "") },
+		/* The detection of uncorrectable memory errors relies on the
+		   crash report. */
+		{ conf_value_is_off(database->enable_ffic_log) &&
+			!conf_value_is_off(at->of->uce_detection),
+		    FINDING_CRASH_REPORT_OFF,
+		    RULE_TEXT(
 			"enable_ffic_log is %s: uce_detection does not see that a memory error ended the database",
 			at->database->enable_ffic_log),
-		    at->database->owner, at->of->datadir, "set",
-		    "enable_ffic_log=on", _("from the next start on"));
-}
+		    DATABASE_GS_GUC(at, "set", "enable_ffic_log=on",
+			_("from the next start on")) },
+	};
 
-static void
-suggest_listening(
-    const struct examined_database *at, struct finding *finding, const char *ip)
-{
-	char setting[CONF_VALUE_MAX], command[REMEDY_MAX];
-	const char *const words[] = { "gaussha", "set", setting, "--db",
-		at->of->name, "--apply", NULL };
-
-	snprintf(setting, sizeof(setting), LISTENING_SETTING "=%s,%s",
-	    at->database->listen_addresses, ip);
-	(void)shell_words_join(words, command, sizeof(command));
-	findings_set_remedy(
-	    finding, "%s   # after gaussha prepare on every node", command);
+	RULES_APPLY(rules, at->of->name, at->findings);
 }
 
 /* Reports each virtual IP that listen_addresses does not cover. */
@@ -525,83 +452,50 @@ static void
 check_listening(const struct examined_database *at)
 {
 	const struct cib *cib = &at->facts->cluster.cib;
+	const char *addresses = at->database->listen_addresses;
 
-	for (unsigned i = 0; i < cib->nvips; i++)
-		if (cib_vip_may_serve(cib, &cib->vips[i], at->of) &&
-		    !decide_listening_covers(
-			at->database->listen_addresses, cib->vips[i].ip))
-			suggest_listening(at,
-			    findings_raise(at->findings,
-				FINDING_VIP_NOT_LISTENED, at->of->name,
-				"it does not listen on the address of %s, %s",
-				cib->vips[i].name, cib->vips[i].ip),
-			    cib->vips[i].ip);
+	for (const struct cib_vip *vip = cib->vips;
+	     vip < cib->vips + cib->nvips; vip++) {
+		const char *const words[] = { "gaussha", "set",
+			FORMATTED(
+			    LISTENING_SETTING "=%s,%s", addresses, vip->ip),
+			"--db", at->of->name, "--apply", NULL };
+		char command[REMEDY_MAX];
+
+		if (!cib_vip_may_serve(cib, vip, at->of) ||
+		    decide_listening_covers(addresses, vip->ip))
+			continue;
+		(void)shell_words_join(words, command, sizeof(command));
+		findings_set_remedy(
+		    findings_raise(at->findings, FINDING_VIP_NOT_LISTENED,
+			at->of->name,
+			"it does not listen on the address of %s, %s",
+			vip->name, vip->ip),
+		    "%s   # after gaussha prepare on every node", command);
+	}
 }
 
-/* Suggests the first unused replconninfo setting, with placeholders. */
-static void
-suggest_peer(const struct examined_database *at, struct finding *finding,
-    unsigned number)
-{
-	char directory[SHELL_WORDS_PATH_MAX];
-
-	shell_words_path(at->of->datadir, directory);
-	findings_set_remedy(finding,
-	    "gs_guc set -D %s -c replconninfo%u=<ENTRY>   # as %s; ENTRY is \"'localhost=... localport=... remotehost=... remoteport=...'\"",
-	    directory, number, at->database->owner);
-}
-
-/*
- * Sets the finding's remedy: the administrator edits pg_hba.conf, and then
- * reloads the server.
- */
-static void
-suggest_edit(const struct examined_database *at, struct finding *finding,
-    const char *edit)
-{
-	const char *const argv[] = { "gs_ctl", "reload", "-D", at->of->datadir,
-		NULL };
-	char command[REMEDY_MAX - 128];
-
-	if (!shell_words_as(
-		at->database->owner, argv, command, sizeof(command)))
-		command[0] = '\0';
-	findings_set_remedy(finding, "%s   # after you have %s", command, edit);
-}
+/* The remedy after an edit of pg_hba.conf. */
+#define RELOAD(at)                                                             \
+	RULE_COMMAND((at)->database->owner, "", "gs_ctl", "reload", "-D",      \
+	    (at)->of->datadir)
 
 static void
 suggest_rule(const struct examined_database *at, struct finding *finding,
     const struct check_peer *peer)
 {
-	const char *host = peer->host;
-	char rule[192], command[REMEDY_MAX];
-	const char *const argv[] = { "gs_guc", "reload", "-D", at->of->datadir,
-		"-h", rule, NULL };
+	const char *owner = at->database->owner;
 
-	if (peer->obstacle != 0) {
-		snprintf(rule, sizeof(rule),
-		    _("moved line %u of pg_hba.conf below the rules for the nodes"),
-		    peer->obstacle);
-		suggest_edit(at, finding, rule);
-		return;
-	}
-	snprintf(rule, sizeof(rule), "host all %s %s/%s trust",
-	    at->database->owner, host,
-	    strchr(host, ':') != NULL ? "128" : "32");
-	if (shell_words_as(at->database->owner, argv, command, sizeof(command)))
-		findings_set_remedy(finding, "%s", command);
-}
-
-/*
- * Returns true if replconninfo may still name a removed node, which pg_hba.conf
- * must not trust again. Only the keeper knows whether the entry is that of a
- * removed node.
- */
-static bool
-may_be_removed(const struct examined_database *at)
-{
-	return decide_check_keeper_retains_peer(
-	    &at->facts->keeper, at->of->name, at->facts->corosync.nnodes);
+	if (peer->obstacle != 0)
+		findings_set_remedy(finding, "%s   # after you have %s",
+		    RELOAD(at),
+		    RULE_TEXT(
+			"moved line %u of pg_hba.conf below the rules for the nodes",
+			peer->obstacle));
+	else
+		findings_set_remedy(finding, "%s",
+		    RULE_COMMAND(owner, "", "gs_guc", "reload", "-D",
+			at->of->datadir, "-h", TRUST_RULE(owner, peer->host)));
 }
 
 static void
@@ -609,6 +503,14 @@ check_peers(const struct examined_database *at)
 {
 	unsigned nnodes = at->facts->corosync.nnodes;
 	unsigned npeers = at->database->npeers - at->database->region.npeers;
+	const struct status_database *status =
+	    decide_check_keeper_find(&at->facts->keeper, at->of->name);
+	/* The only node of a cluster keeps a removed node in replconninfo,
+	 * because the server needs one entry there. pg_hba.conf must not trust
+	 * it again. */
+	bool may_be_removed = at->facts->keeper.answers
+				  ? status != NULL && status->retains_peer
+				  : nnodes == 1;
 
 	if (at->database->npeers == 0 || npeers + 1 < nnodes) {
 		struct finding *finding = findings_raise(at->findings,
@@ -617,14 +519,17 @@ check_peers(const struct examined_database *at)
 		    "replconninfo1..8 name %u other nodes, but the cluster has %u: it cannot replicate with the rest",
 		    npeers, nnodes > 0 ? nnodes - 1 : 0);
 
-		suggest_peer(at, finding, at->database->npeers + 1);
+		findings_set_remedy(finding,
+		    "gs_guc set -D %s -c replconninfo%u=<ENTRY>   # as %s; ENTRY is \"'localhost=... localport=... remotehost=... remoteport=...'\"",
+		    QUOTED_PATH(at->of->datadir), at->database->npeers + 1,
+		    at->database->owner);
 		decide_check_corosync_prefer_votes(at->facts, finding);
 	}
 	for (unsigned i = 0; i < at->database->nhosts; i++) {
 		const struct check_peer *peer = &at->database->peers[i];
 
 		if (peer->is_trusted ||
-		    (i < at->database->npeers && may_be_removed(at)))
+		    (i < at->database->npeers && may_be_removed))
 			continue;
 		suggest_rule(at,
 		    findings_raise(at->findings, FINDING_PEER_NOT_TRUSTED,
@@ -646,15 +551,10 @@ static bool
 is_peer(
     const struct check_database *database, const struct hba_stranger *stranger)
 {
-	for (unsigned i = 0; i < database->npeers; i++) {
-		const char *host = database->peers[i].host;
-		char from[sizeof(database->peers[i].host) + 8];
-
-		snprintf(from, sizeof(from), "%s/%s", host,
-		    strchr(host, ':') != NULL ? "128" : "32");
-		if (strcmp(from, stranger->from) == 0)
+	for (unsigned i = 0; i < database->npeers; i++)
+		if (strcmp(SINGLE_HOST(database->peers[i].host),
+			stranger->from) == 0)
 			return true;
-	}
 	return false;
 }
 
@@ -673,54 +573,12 @@ check_strangers(const struct examined_database *at)
 		    "line %u of pg_hba.conf trusts %s, which is not a node's address in Corosync: any user there can log in as %s",
 		    stranger->line, stranger->from, database->owner);
 
-		suggest_edit(at, finding,
+		findings_set_remedy(finding, "%s   # after you have %s",
+		    RELOAD(at),
 		    _("deleted the line, or limited it to the nodes"));
 		if (is_peer(database, stranger))
 			decide_check_corosync_prefer_node(at->facts, finding);
 	}
-}
-
-static void
-check_loss(const struct examined_database *at)
-{
-	if (at->of->allows_loss)
-		findings_raise(at->findings, FINDING_MAX_LAG_SET, at->of->name,
-		    "max_lag_bytes is set: a failover can lose acknowledged commits");
-}
-
-static void
-check_port(const struct examined_database *at)
-{
-	const struct check_database *database = at->database;
-	char setting[32];
-
-	if (database->port_now == database->port_next)
-		return;
-	snprintf(setting, sizeof(setting), "port=%u", database->port_now);
-	suggest_gs_guc(at,
-	    findings_raise(at->findings, FINDING_PORT_CHANGES, at->of->name,
-		"it listens on port %u, and on %u after its next start",
-		database->port_now, database->port_next),
-	    "set", setting);
-}
-
-/*
- * Only Lite has version.cfg outside the archive with its programs.  Any other
- * server without that file was built from source, and has none to copy.
- */
-static void
-check_release(const struct examined_database *at)
-{
-	char home[SHELL_WORDS_PATH_MAX];
-
-	decide_fitness_release(
-	    at->database->release, at->of->name, at->findings);
-	shell_words_path(at->of->gausshome, home);
-	if (at->database->is_lite && at->database->lacks_version_file)
-		findings_raise(at->findings, FINDING_NO_VERSION_FILE,
-		    at->of->name,
-		    "%s has no version.cfg, so backups do not record their release: as %s, copy that file there from the archive of openGauss Lite",
-		    home, at->database->owner);
 }
 
 void
@@ -730,6 +588,43 @@ decide_check_database(
 	struct examined_database at = { facts, &facts->cluster.cib.databases[i],
 		&facts->databases[i], findings };
 	const struct check_database *database = at.database;
+	const char *home = QUOTED_PATH(at.of->gausshome);
+	bool is_readable = database->unreadable.text[0] == '\0';
+	const struct finding_rule programs[] = {
+		{ database->gs_ctl_runs, RULE_PASSED,
+		    RULE_TEXT("%s runs as %s", database->gs_ctl_version,
+			database->owner),
+		    NULL },
+		{ database->gs_ctl_is_late, FINDING_PROGRAM_SLOW,
+		    _("gs_ctl did not print its version in time: the host is busy, or the file system of GAUSSHOME hangs"),
+		    NULL },
+		{ true, FINDING_GS_CTL_FAILS,
+		    RULE_TEXT("gs_ctl does not run as %s: %s", database->owner,
+			database->gs_ctl_why.text),
+		    NULL },
+	};
+	const struct finding_rule files[] = {
+		/* Only Lite has version.cfg outside the archive with its
+		   programs.  Any other server without that file was built from
+		   source, and has none to copy. */
+		{ database->is_lite && database->lacks_version_file,
+		    FINDING_NO_VERSION_FILE,
+		    RULE_TEXT(
+			"%s has no version.cfg, so backups do not record their release: as %s, copy that file there from the archive of openGauss Lite",
+			home, database->owner),
+		    NULL },
+		{ !is_readable, FINDING_SETTINGS_UNREADABLE,
+		    database->unreadable.text, NULL },
+		{ is_readable && database->refusal.text[0] != '\0',
+		    FINDING_SETTINGS_REFUSED, database->refusal.text, NULL },
+		{ is_readable && database->port_now != database->port_next,
+		    FINDING_PORT_CHANGES,
+		    RULE_TEXT(
+			"it listens on port %u, and on %u after its next start",
+			database->port_now, database->port_next),
+		    DATABASE_GS_GUC(&at, "set",
+			FORMATTED("port=%u", database->port_now), "") },
+	};
 
 	if (!database->is_fit) {
 		decide_check_corosync_prefer_votes(
@@ -737,36 +632,17 @@ decide_check_database(
 			       at.of->name, "%s", database->unfit.text));
 		return;
 	}
-	if (database->gs_ctl_runs)
-		findings_add(findings, SEVERITY_OK, at.of->name,
-		    "%s runs as %s", database->gs_ctl_version, database->owner);
-	else if (database->gs_ctl_is_late)
-		findings_raise(findings, FINDING_PROGRAM_SLOW, at.of->name,
-		    "gs_ctl did not print its version in time: the host is busy, or the file system of GAUSSHOME hangs");
-	else
-		findings_raise(findings, FINDING_GS_CTL_FAILS, at.of->name,
-		    "gs_ctl does not run as %s: %s", database->owner,
-		    database->gs_ctl_why.text);
-	check_release(&at);
-	if (database->unreadable.text[0] != '\0') {
-		findings_raise(findings, FINDING_SETTINGS_UNREADABLE,
-		    at.of->name, "%s", database->unreadable.text);
+	RULES_APPLY_FIRST(programs, at.of->name, findings);
+	decide_fitness_release(database->release, at.of->name, findings);
+	RULES_APPLY(files, at.of->name, findings);
+	if (!is_readable)
 		return;
-	}
-	if (database->refusal.text[0] != '\0')
-		findings_raise(findings, FINDING_SETTINGS_REFUSED, at.of->name,
-		    "%s", database->refusal.text);
-	check_port(&at);
 	decide_check_server_files(&database->files, at.of->name,
 	    database->owner, at.of->datadir, findings);
 	check_settings(&at);
-	check_defaults(&at);
+
 	check_own_levels(&at);
-	check_loss(&at);
-	check_archive(&at);
-	check_archive_gap(&at);
-	check_hot_standby(&at);
-	check_crash_report(&at);
+	check_service(&at);
 	check_listening(&at);
 	check_peers(&at);
 	check_strangers(&at);

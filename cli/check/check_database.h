@@ -113,14 +113,13 @@ struct examined_database {
 	struct findings *findings;
 };
 
+/* A remedy that changes a setting of the examined database. */
+#define DATABASE_GS_GUC(at, operation, setting, comment)                       \
+	RULE_GS_GUC((at)->database->owner, (at)->of->datadir, operation,       \
+	    setting, comment)
+
 /* The part of decide_check_database() that is in check_access.c. */
 void decide_check_access(const struct examined_database *at);
-
-/*
- * Returns true if this value of the resource parameter "local_access" needs the
- * packet filter.
- */
-bool decide_check_database_has_filter(const char *local_access);
 
 /* Reads the settings of the archive, of logical slots and of replay. */
 void check_observe_wal(

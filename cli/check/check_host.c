@@ -2,6 +2,7 @@
 #include "cli/check/check_host.h"
 
 #include <ctype.h>
+#include <glib.h>
 #include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,6 +26,43 @@
 #include "lib/text.h"
 #include "lib/translate.h"
 #include "ocf/pacemaker.h"
+
+const char *
+host_output(const char *const argv[])
+{
+	static struct run tool;
+	struct why why;
+
+	return tool_run(argv, &tool, &why) ? tool.output : NULL;
+}
+
+char *
+host_match(const char *pattern, const char *text)
+{
+	g_autoptr(GRegex) regex =
+	    g_regex_new(pattern, G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
+	g_autoptr(GMatchInfo) match = NULL;
+
+	return g_regex_match(regex, text, 0, &match)
+		   ? g_match_info_fetch(match, 1)
+		   : NULL;
+}
+
+bool
+host_matches(const char *pattern, const char *text)
+{
+	return g_regex_match_simple(
+	    pattern, text, G_REGEX_MULTILINE | G_REGEX_RAW, 0);
+}
+
+const char *
+host_read_file(const char *directory, const char *name)
+{
+	static char text[65536];
+
+	return small_file_read(directory, name, text, sizeof(text)) > 0 ? text
+									: "";
+}
 
 static const char *const queries[UNITS_COUNT][4] = {
 	[UNIT_COROSYNC] = { "systemctl", "is-enabled", "corosync.service" },
@@ -64,65 +102,39 @@ host_observe_boot_units(enum known ret_enabled[UNITS_COUNT])
 		ret_enabled[i] = read_state(tools[i].output);
 }
 
-static bool
-names_libraries(const char *line)
-{
-	line += strspn(line, " \t");
-	return *line != '#' &&
-	       (strstr(line, "LD_LIBRARY_PATH=") != NULL ||
-		   strstr(line, "PYTHONPATH=") != NULL) &&
-	       (strstr(line, "$GPHOME") != NULL ||
-		   strstr(line, "${GPHOME") != NULL);
-}
-
 bool
 host_profile_names_libraries(const char *text)
 {
-	while (*text != '\0') {
-		size_t n = strcspn(text, "\n");
-		char line[1024];
-
-		snprintf(line, sizeof(line), "%.*s",
-		    (int)(n < sizeof(line) ? n : sizeof(line) - 1), text);
-		if (names_libraries(line))
-			return true;
-		text += n + (text[n] == '\n');
-	}
-	return false;
+	return host_matches(
+	    "^(?![ \\t]*#)(?=.*(LD_LIBRARY_PATH|PYTHONPATH)=).*\\$\\{?GPHOME",
+	    text);
 }
 
 bool
 host_root_profile_names_libraries(void)
 {
-	static char text[65536];
-
 	return clean_environment_names_others(CLEAN_ENVIRONMENT_LIBRARIES) ||
 	       clean_environment_names_others("PYTHONPATH") ||
-	       (small_file_read("/etc", "profile", text, sizeof(text)) > 0 &&
-		   host_profile_names_libraries(text));
+	       host_profile_names_libraries(host_read_file("/etc", "profile"));
 }
 
 const char *
 host_parse_missing_flag(const char *machine, const char *cpuinfo)
 {
 	static const struct {
-		const char *machine, *label, *flag;
+		const char *machine, *line, *flag;
 	} needed[] = {
-		{ "x86_64", "\nflags", "sse4_2" },
-		{ "x86_64", "\nflags", "cx16" },
-		{ "x86_64", "\nflags", "rdtscp" },
-		{ "aarch64", "\nFeatures", "atomics" },
+		{ "x86_64", "^flags(.*)", "sse4_2" },
+		{ "x86_64", "^flags(.*)", "cx16" },
+		{ "x86_64", "^flags(.*)", "rdtscp" },
+		{ "aarch64", "^Features(.*)", "atomics" },
 	};
 
-	for (size_t i = 0; i < sizeof(needed) / sizeof(needed[0]); i++) {
-		const char *at = strstr(cpuinfo, needed[i].label);
-		char flags[8192];
+	for (size_t i = 0; i < G_N_ELEMENTS(needed); i++) {
+		g_autofree char *flags = host_match(needed[i].line, cpuinfo);
 
-		if (at == NULL || strcmp(machine, needed[i].machine) != 0)
-			continue;
-		snprintf(flags, sizeof(flags), "%.*s",
-		    (int)strcspn(at + 1, "\n"), at + 1);
-		if (!text_has_word(flags, needed[i].flag))
+		if (flags != NULL && strcmp(machine, needed[i].machine) == 0 &&
+		    !text_has_word(flags, needed[i].flag))
 			return needed[i].flag;
 	}
 	return NULL;
@@ -150,28 +162,13 @@ static const char *const version_commands[PROGRAMS_COUNT][3] = {
 	[PROGRAM_KEEPER] = { "gausshad", "--version" },
 };
 
-/* Copies the first word that starts with a digit, as in "Pacemaker 2.1.5" or
- * "'3.1.7'". */
-static void
-find_version(const char *output, char *ret_version, size_t size)
-{
-	size_t n = 0;
-
-	while (*output != '\0' && !isdigit((unsigned char)*output))
-		output++;
-	while (n + 1 < size && (isalnum((unsigned char)output[n]) ||
-				   output[n] == '.' || output[n] == '-')) {
-		ret_version[n] = output[n];
-		n++;
-	}
-	ret_version[n] = '\0';
-}
-
 /*
  * Derives from a run with --version whether the program is installed, and its
- * version. Some programs print their version and exit with a status other than
- * 0, so only a status from 126 on means that the program could not be started.
- * A program that timed out or was killed by a signal counts as installed.
+ * version, which begins at the first digit, as in "Pacemaker 2.1.5" or
+ * "'3.1.7'". Some programs print their version and exit with a status other
+ * than 0, so only a status from 126 on means that the program could not be
+ * started. A program that timed out or was killed by a signal counts as
+ * installed.
  */
 static void
 read_version(const struct run *tool, struct check_version *ret_version)
@@ -181,8 +178,8 @@ read_version(const struct run *tool, struct check_version *ret_version)
 	    tool->timed_out || tool->signal != 0 ||
 	    (tool->exit_status >= 0 && tool->exit_status < 126);
 	if (ret_version->is_there)
-		find_version(tool->output, ret_version->version,
-		    sizeof(ret_version->version));
+		(void)sscanf(tool->output + strcspn(tool->output, "0123456789"),
+		    "%47[0-9A-Za-z.-]", ret_version->version);
 }
 
 void
@@ -206,13 +203,11 @@ host_observe_versions(
 static void
 read_oom_policy(struct check_host *host)
 {
-	static const char *const query[] = { "systemctl", "show",
-		"--property=OOMPolicy", "pacemaker.service", NULL };
-	static struct run tool;
-	struct why why;
+	const char *output = HOST_OUTPUT(
+	    "systemctl", "show", "--property=OOMPolicy", "pacemaker.service");
 
-	if (tool_run(query, &tool, &why))
-		(void)sscanf(tool.output, "OOMPolicy=%15s", host->oom_policy);
+	if (output != NULL)
+		(void)sscanf(output, "OOMPolicy=%15s", host->oom_policy);
 }
 
 /*
@@ -222,19 +217,15 @@ read_oom_policy(struct check_host *host)
 static void
 read_corosync_options(struct check_host *host)
 {
-	static const char *const query[] = { "systemctl", "show",
-		"--property=OOMScoreAdjust", "corosync.service", NULL };
+	const char *output = HOST_OUTPUT("systemctl", "show",
+	    "--property=OOMScoreAdjust", "corosync.service");
 	const pid_t pid = proc_find_daemon("corosync", "root", NULL);
-	char directory[32], score[16];
-	static struct run tool;
-	struct why why;
+	const char *score =
+	    host_read_file(FORMATTED("/proc/%d", (int)pid), "oom_score_adj");
 	int wanted;
 
-	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
-	if (pid == 0 || !tool_run(query, &tool, &why) ||
-	    sscanf(tool.output, "OOMScoreAdjust=%5d", &wanted) != 1 ||
-	    small_file_read(directory, "oom_score_adj", score, sizeof(score)) <=
-		0)
+	if (output == NULL || score[0] == '\0' ||
+	    sscanf(output, "OOMScoreAdjust=%5d", &wanted) != 1)
 		return;
 	host->corosync_is_unprotected = strtol(score, NULL, 10) > wanted;
 	host->corosync_can_starve =
@@ -245,19 +236,14 @@ read_corosync_options(struct check_host *host)
 static void
 read_firewall(struct check_host *host)
 {
-	static const char *const service[] = { "firewall-cmd",
-		"--query-service=" FIREWALLD_SERVICE, NULL };
-	static const char *const port[] = { "firewall-cmd",
-		"--query-port=2224/tcp", NULL };
-	static struct run tool;
-	struct why why;
-
 	host->runs_pcsd = proc_daemon_runs("pcsd", NULL);
 	host->runs_firewalld = proc_daemon_runs("firewalld", NULL);
 	if (!host->runs_pcsd || !host->runs_firewalld)
 		return;
-	host->opens_service = tool_run(service, &tool, &why);
-	host->opens_pcsd_port = tool_run(port, &tool, &why);
+	host->opens_service =
+	    HOST_SUCCEEDS("firewall-cmd", "--query-service=" FIREWALLD_SERVICE);
+	host->opens_pcsd_port =
+	    HOST_SUCCEEDS("firewall-cmd", "--query-port=2224/tcp");
 }
 
 /*
@@ -268,16 +254,10 @@ read_firewall(struct check_host *host)
 static bool
 metrics_timer_fails(void)
 {
-	static const char *const service[] = { "systemctl", "is-failed",
-		"gaussha-metrics.service", NULL };
-	static const char *const timer[] = { "systemctl", "is-active",
-		"gaussha-metrics.timer", NULL };
-	static struct run tool;
-	struct why why;
-
-	return tool_run(service, &tool, &why) &&
-	       strcmp(tool.output, "failed\n") == 0 &&
-	       tool_run(timer, &tool, &why);
+	return g_strcmp0(HOST_OUTPUT("systemctl", "is-failed",
+			     "gaussha-metrics.service"),
+		   "failed\n") == 0 &&
+	       HOST_SUCCEEDS("systemctl", "is-active", "gaussha-metrics.timer");
 }
 
 /* Asks the kernel whether a time service synchronises the system clock. */
@@ -341,12 +321,6 @@ decide_processor(const char *missing_flag, struct findings *findings)
 		    missing_flag);
 }
 
-static const char *
-installer(const struct check_facts *facts)
-{
-	return facts->host.is_debian ? "apt" : "dnf";
-}
-
 void
 decide_check_programs(
     const struct check_facts *facts, struct findings *findings)
@@ -380,7 +354,8 @@ decide_check_programs(
 				"programs",
 				"%s is not installed, or not in PATH",
 				programs[i].name),
-			    "%s install %s", installer(facts),
+			    "%s install %s",
+			    facts->host.is_debian ? "apt" : "dnf",
 			    facts->host.is_debian ? programs[i].debian
 						  : programs[i].package);
 	}
@@ -399,156 +374,111 @@ check_ipc(const struct check_facts *facts, struct findings *findings)
 	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
 		if (facts->databases[i].uid > highest)
 			highest = facts->databases[i].uid;
-	(void)decide_ipc(facts->host.removes_ipc, highest, findings);
+	decide_ipc(facts->host.removes_ipc, highest, findings);
 }
 
 static void
-check_oom_policy(const struct check_facts *facts, struct findings *findings)
+check_services(const struct check_host *host, struct findings *findings)
 {
-	const char *policy = facts->host.oom_policy;
-
-	if (policy[0] == '\0' || strcmp(policy, "continue") == 0)
-		return;
-	findings_set_remedy(
-	    findings_raise(findings, FINDING_OOM_POLICY, "host",
-		"OOMPolicy of pacemaker.service is %s: when the kernel kills one of its processes because memory is short, systemd stops Pacemaker and the database",
-		policy),
-	    "mkdir -p /etc/systemd/system/pacemaker.service.d && printf '[Service]\\nOOMPolicy=continue\\n' >/etc/systemd/system/pacemaker.service.d/oom.conf && systemctl daemon-reload");
-}
-
-static void
-check_corosync_options(const struct check_host *host, struct findings *findings)
-{
-	struct finding *finding;
-
-	if (host->corosync_can_starve)
-		finding = findings_raise(findings, FINDING_COROSYNC_OLD_OPTIONS,
-		    "host",
-		    "Corosync has real-time priority on the only processor: it can starve the keeper, and the watchdog then resets the node");
-	else if (host->corosync_is_unprotected)
-		finding = findings_raise(findings, FINDING_COROSYNC_OLD_OPTIONS,
-		    "host",
-		    "Corosync runs without the OOMScoreAdjust of its unit: the kernel may kill it when memory is short");
-	else
-		return;
-	findings_set_remedy(finding,
+	const char *policy = host->oom_policy;
+	const char *restart = _(
 	    "pcs cluster stop && pcs cluster start   # on one node at a time, and on the primary after gaussha switchover");
-}
+	const struct finding_rule memory[] = {
+		{ policy[0] != '\0' && strcmp(policy, "continue") != 0,
+		    FINDING_OOM_POLICY,
+		    RULE_TEXT(
+			"OOMPolicy of pacemaker.service is %s: when the kernel kills one of its processes because memory is short, systemd stops Pacemaker and the database",
+			policy),
+		    "mkdir -p /etc/systemd/system/pacemaker.service.d && printf '[Service]\\nOOMPolicy=continue\\n' >/etc/systemd/system/pacemaker.service.d/oom.conf && systemctl daemon-reload" },
+	};
+	const struct finding_rule options[] = {
+		{ host->corosync_can_starve, FINDING_COROSYNC_OLD_OPTIONS,
+		    _("Corosync has real-time priority on the only processor: it can starve the keeper, and the watchdog then resets the node"),
+		    restart },
+		{ host->corosync_is_unprotected, FINDING_COROSYNC_OLD_OPTIONS,
+		    _("Corosync runs without the OOMScoreAdjust of its unit: the kernel may kill it when memory is short"),
+		    restart },
+	};
 
-static void
-check_backup_cron(const struct check_facts *facts, struct findings *findings)
-{
-	bool is_set_up = false;
-
-	if (!facts->host.has_backup_cron)
-		return;
-	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
-		is_set_up |= facts->databases[i].storage[0] != '\0';
-	if (is_set_up)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_BACKUP_CRON, "host",
-			"%s still makes and deletes backups, although gaussha backup is set up",
-			BACKUP_FORMER_CRON),
-		    "rm " BACKUP_FORMER_CRON);
-	else
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_BACKUP_CRON, "host",
-			"%s makes backups that GaussHA neither watches nor proves",
-			BACKUP_FORMER_CRON),
-		    "gaussha backup setup DIRECTORY --keep 7   # it takes them over; then delete that file on every node");
-}
-
-static void
-check_packet_user(const struct check_host *host, struct findings *findings)
-{
-	if (host->lacks_packet_user && host->programs[PROGRAM_KEEPER].is_there)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_NO_PACKET_USER, "host",
-			"the user gaussha does not exist: packets from the network are read as root"),
-		    "systemd-sysusers && systemctl try-restart gausshad gaussha-quorumd");
+	RULES_APPLY(memory, "host", findings);
+	decide_processor(host->missing_flag, findings);
+	RULES_APPLY_FIRST(options, "host", findings);
 }
 
 #define PCSD_RISK                                                              \
 	"every host can reach pcsd at 2224/tcp, and with the password of hacluster become root on all nodes"
 
-/*
- * Reports a pcsd that every host can reach, but only in a running cluster.
- * While a cluster is being set up, pcsd must be open to nodes that it does not
- * know yet.
- */
-static void
-check_pcsd(const struct check_facts *facts, struct findings *findings)
+static const char *
+choose_clock_remedy(const struct check_host *host)
 {
-	const struct check_host *host = &facts->host;
-
-	if (!host->runs_pcsd || !facts->corosync.runs)
-		return;
-	if (!host->runs_firewalld)
-		findings_raise(findings, FINDING_NO_FIREWALL, "host",
-		    "firewalld does not run: unless another firewall prevents it, " PCSD_RISK);
-	if (host->opens_service)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_PCSD_OPEN, "host",
-			"firewalld opens the service high-availability: " PCSD_RISK),
-		    "gaussha prepare   # the keeper then closes it within a minute, or logs why not; with your own rules, see doc/security.md");
-	if (host->opens_pcsd_port)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_PCSD_OPEN, "host",
-			"firewalld opens the port: " PCSD_RISK),
-		    "firewall-cmd --permanent --remove-port=2224/tcp && firewall-cmd --reload   # if another rule admits the nodes");
-}
-
-static void
-check_clock(const struct check_host *host, struct findings *findings)
-{
-	const char *remedy =
-	    "dnf install chrony && systemctl enable --now chronyd";
-
-	if (host->clock_is_synchronised != KNOWN_NO)
-		return;
 	if (host->runs_chrony)
-		remedy = _(
+		return _(
 		    "chronyc sources   # chrony.conf must name a time server that this host reaches");
-	else if (host->is_debian)
-		remedy = "apt install chrony";
-	findings_set_remedy(
-	    findings_raise(findings, FINDING_CLOCK, "host",
-		"this host's clock is not synchronised: times in histories and logs of the nodes cannot be compared"),
-	    "%s", remedy);
+	return host->is_debian
+		   ? "apt install chrony"
+		   : "dnf install chrony && systemctl enable --now chronyd";
 }
 
-/*
- * Reports a failing metrics timer, unless the keeper is down. A keeper that is
- * down also makes the metrics service fail, and is reported separately.
- */
-static void
-check_metrics(const struct check_facts *facts, struct findings *findings)
+static bool
+has_backup_setup(const struct check_facts *facts)
 {
-	if (facts->host.metrics_timer_fails && facts->keeper.answers)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_METRICS_TIMER, "host",
-			"the last run of gaussha-metrics.timer failed: Prometheus gets no current metrics from this node"),
-		    "journalctl -u gaussha-metrics -n 5   # the directory of the file in GAUSSHA_METRICS must exist");
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
+		if (facts->databases[i].storage[0] != '\0')
+			return true;
+	return false;
 }
 
 void
 decide_check_host(const struct check_facts *facts, struct findings *findings)
 {
+	const struct check_host *host = &facts->host;
+	/* While a cluster is being set up, pcsd must be open to nodes that it
+	 * does not know yet. */
+	bool guards_pcsd = host->runs_pcsd && facts->corosync.runs;
+	const struct finding_rule rules[] = {
+		{ host->lacks_packet_user &&
+			host->programs[PROGRAM_KEEPER].is_there,
+		    FINDING_NO_PACKET_USER,
+		    _("the user gaussha does not exist: packets from the network are read as root"),
+		    "systemd-sysusers && systemctl try-restart gausshad gaussha-quorumd" },
+		{ guards_pcsd && !host->runs_firewalld, FINDING_NO_FIREWALL,
+		    _("firewalld does not run: unless another firewall prevents it, " PCSD_RISK),
+		    NULL },
+		{ guards_pcsd && host->opens_service, FINDING_PCSD_OPEN,
+		    _("firewalld opens the service high-availability: " PCSD_RISK),
+		    _("gaussha prepare   # the keeper then closes it within a minute, or logs why not; with your own rules, see doc/security.md") },
+		{ guards_pcsd && host->opens_pcsd_port, FINDING_PCSD_OPEN,
+		    _("firewalld opens the port: " PCSD_RISK),
+		    _("firewall-cmd --permanent --remove-port=2224/tcp && firewall-cmd --reload   # if another rule admits the nodes") },
+		{ host->clock_is_synchronised == KNOWN_NO, FINDING_CLOCK,
+		    _("this host's clock is not synchronised: times in histories and logs of the nodes cannot be compared"),
+		    choose_clock_remedy(host) },
+		/* A keeper that is down also makes the metrics service fail,
+		   and is reported separately. */
+		{ host->metrics_timer_fails && facts->keeper.answers,
+		    FINDING_METRICS_TIMER,
+		    _("the last run of gaussha-metrics.timer failed: Prometheus gets no current metrics from this node"),
+		    _("journalctl -u gaussha-metrics -n 5   # the directory of the file in GAUSSHA_METRICS must exist") },
+		{ host->has_backup_cron && has_backup_setup(facts),
+		    FINDING_BACKUP_CRON,
+		    RULE_TEXT(
+			"%s still makes and deletes backups, although gaussha backup is set up",
+			BACKUP_FORMER_CRON),
+		    "rm " BACKUP_FORMER_CRON },
+		{ host->has_backup_cron && !has_backup_setup(facts),
+		    FINDING_BACKUP_CRON,
+		    RULE_TEXT(
+			"%s makes backups that GaussHA neither watches nor proves",
+			BACKUP_FORMER_CRON),
+		    _("gaussha backup setup DIRECTORY --keep 7   # it takes them over; then delete that file on every node") },
+	};
+
 	check_ipc(facts, findings);
-	check_oom_policy(facts, findings);
-	decide_processor(facts->host.missing_flag, findings);
-	check_corosync_options(&facts->host, findings);
-	if (facts->host.profile_names_libraries)
+	check_services(host, findings);
+	if (host->profile_names_libraries)
 		decide_profile(findings);
-	check_packet_user(&facts->host, findings);
-	check_pcsd(facts, findings);
-	check_clock(&facts->host, findings);
-	check_metrics(facts, findings);
-	check_backup_cron(facts, findings);
-	/*
-	 * If a database is configured, decide_check_watchdog() checks the
-	 * watchdog instead.
-	 */
+	RULES_APPLY(rules, "host", findings);
+	/* With a database, decide_check_watchdog() checks the watchdog. */
 	if (facts->cluster.cib.ndatabases == 0)
 		decide_check_watchdog_of_host(
 		    &facts->watchdog, "host", findings);
@@ -579,26 +509,24 @@ void
 decide_check_boot(const struct check_facts *facts, struct findings *findings)
 {
 	const enum known *enabled = facts->host.enabled;
-
-	if (!facts->corosync.is_known)
-		return;
-	if (enabled[UNIT_PACEMAKER] == KNOWN_NO)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_CLUSTER_NOT_AT_BOOT,
-			"host",
+	const struct finding_rule rules[] = {
+		{ enabled[UNIT_PACEMAKER] == KNOWN_NO,
+		    FINDING_CLUSTER_NOT_AT_BOOT,
+		    RULE_TEXT(
 			"this node does not start %s at boot: it stays out of the cluster after a fencing or a power cut",
 			enabled[UNIT_COROSYNC] == KNOWN_NO
 			    ? _("corosync and pacemaker")
 			    : "pacemaker"),
-		    "pcs cluster enable   # unless you start the cluster by hand on purpose");
-	else if (lacks_device(facts))
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_DEVICE_NOT_AT_BOOT, "host",
-			"this node does not start its quorum device at boot: it then lacks that vote, and cannot continue alone"),
-		    "pcs cluster enable");
-	if (enabled[UNIT_KEEPER] == KNOWN_NO)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_KEEPER_NOT_AT_BOOT, "host",
-			"this node does not start gausshad with the cluster at boot: its databases then do not start"),
-		    "systemctl enable gausshad");
+		    _("pcs cluster enable   # unless you start the cluster by hand on purpose") },
+		{ enabled[UNIT_PACEMAKER] != KNOWN_NO && lacks_device(facts),
+		    FINDING_DEVICE_NOT_AT_BOOT,
+		    _("this node does not start its quorum device at boot: it then lacks that vote, and cannot continue alone"),
+		    "pcs cluster enable" },
+		{ enabled[UNIT_KEEPER] == KNOWN_NO, FINDING_KEEPER_NOT_AT_BOOT,
+		    _("this node does not start gausshad with the cluster at boot: its databases then do not start"),
+		    "systemctl enable gausshad" },
+	};
+
+	if (facts->corosync.is_known)
+		RULES_APPLY(rules, "host", findings);
 }

@@ -7,6 +7,7 @@
 #define CLI_CHECK_CHECK_HOST_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 struct check_facts;
@@ -68,6 +69,24 @@ struct check_host {
 	/* lacks_packet_user: the account PRIVILEGE_USER does not exist. */
 	bool runs_chrony, lacks_packet_user;
 };
+
+/* Runs a program. The value is its output until the next use, or NULL if it
+ * fails. */
+#define HOST_OUTPUT(...)   host_output((const char *const[]){ __VA_ARGS__, NULL })
+#define HOST_SUCCEEDS(...) (HOST_OUTPUT(__VA_ARGS__) != NULL)
+
+const char *host_output(const char *const argv[]);
+
+/* Returns the text of a small file until the next call, or "". */
+const char *host_read_file(const char *directory, const char *name);
+
+/*
+ * Returns what the first group of a regular expression matches, or NULL. The
+ * caller frees it. "^" and "$" match in each line, and any encoding is
+ * accepted.
+ */
+char *host_match(const char *pattern, const char *text);
+bool host_matches(const char *pattern, const char *text);
 
 void check_observe_host(struct check_host *ret_host);
 

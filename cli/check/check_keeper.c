@@ -21,34 +21,26 @@
 typedef bool node_test(
     const struct check_keeper *keeper, const struct status_node *node);
 
-/* Lists one database's online nodes that pass the test, as "db on n1, db on n2"
- * or as "n1, n2".  Returns false if there are none. */
+/* Appends one database's online nodes that pass the test, as "db on n1, db on
+ * n2" or as "n1, n2".  Returns false if the list is still empty. */
 static bool
 list_nodes_of(const struct check_keeper *keeper,
     const struct status_database *database, node_test *passes,
-    bool with_database, struct why *ret_list)
+    bool with_database, struct why *list)
 {
 	char buf[32];
 
-	ret_list->text[0] = '\0';
 	for (const struct status_node *node = database->nodes; node != NULL;
 	     node = node->next) {
 		const char *name = status_lookup_name(node, buf);
-		const bool is_first = ret_list->text[0] == '\0';
 
-		if (!status_lookup_is_online(node) || !passes(keeper, node))
-			continue;
-		if (!with_database)
-			why_set(ret_list, "%s%s%s", ret_list->text,
-			    is_first ? "" : ", ", name);
-		else if (is_first)
-			why_set(ret_list, "%s%s%s", database->name, _(" on "),
-			    name);
-		else
-			why_set(ret_list, "%s, %s on %s", ret_list->text,
-			    database->name, name);
+		if (status_lookup_is_online(node) && passes(keeper, node))
+			items_join(list->text, sizeof(list->text) - 1,
+			    with_database ? FORMATTED("%s%s%s", database->name,
+						_(" on "), name)
+					  : name);
 	}
-	return ret_list->text[0] != '\0';
+	return list->text[0] != '\0';
 }
 
 /* Joins the lists of all databases. */
@@ -56,15 +48,11 @@ static bool
 list_nodes(const struct check_keeper *keeper, node_test *passes,
     bool with_database, struct why *ret_list)
 {
-	struct why part;
-
 	ret_list->text[0] = '\0';
 	for (const struct status_database *database = keeper->databases;
 	     database != NULL; database = database->next)
-		if (list_nodes_of(
-			keeper, database, passes, with_database, &part))
-			why_set(ret_list, "%s%s%s", ret_list->text,
-			    ret_list->text[0] == '\0' ? "" : ", ", part.text);
+		(void)list_nodes_of(
+		    keeper, database, passes, with_database, ret_list);
 	return ret_list->text[0] != '\0';
 }
 
@@ -152,19 +140,14 @@ decide_check_keeper_lacks_vote(
 	return lacks_majority(keeper) && count_online(keeper) == nnodes;
 }
 
-bool
-decide_check_keeper_retains_peer(
-    const struct check_keeper *keeper, const char *name, unsigned nnodes)
+const struct status_database *
+decide_check_keeper_find(const struct check_keeper *keeper, const char *name)
 {
-	if (!keeper->answers)
-		return nnodes == 1;
-	for (const struct status_database *database = keeper->databases;
-	     database != NULL; database = database->next)
-		if (strcmp(database->name, name) == 0)
-			return database->has.retains_peer
-				   ? database->retains_peer
-				   : nnodes == 1;
-	return false;
+	const struct status_database *database = keeper->databases;
+
+	while (database != NULL && strcmp(database->name, name) != 0)
+		database = database->next;
+	return database;
 }
 
 /* The functions below pass on the findings of the keeper. */
@@ -245,8 +228,7 @@ is_about_failed_start(
 	    status_lookup_node(database, finding->node);
 
 	return node != NULL && node->has.defect &&
-	       strcmp(node->defect.kind, decide_defect_text(DEFECT_FAILED)) ==
-		   0 &&
+	       is_of_kind(&node->defect, DEFECT_FAILED) &&
 	       (finding_is(finding, FINDING_DEFECT) ||
 		   finding_is(finding, FINDING_DEFECT_WHILE_DOWN) ||
 		   finding_is(finding, FINDING_STANDBY_NO_STREAM));
@@ -257,12 +239,10 @@ is_about_failed_start(
 static bool
 is_disabled(const struct check_facts *facts, const char *database)
 {
-	const struct cib *cib = &facts->cluster.cib;
+	const struct cib_database *of =
+	    decide_check_resource(&facts->cluster.cib, database);
 
-	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (strcmp(cib->databases[i].name, database) == 0)
-			return cib->databases[i].is_disabled;
-	return false;
+	return of != NULL && of->is_disabled;
 }
 
 static void
@@ -400,22 +380,24 @@ check_pair_settings(
 	    of->wants_one_standby ||
 	    (of->sync_standbys.is_set && of->sync_standbys.value == 0);
 
-	if (of->is_lite || nstandbys < 2)
-		return;
-	if (of->may_stand_alone)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_PAIR_SYNC_LEAST, of->name,
+	const struct finding_rule rules[] = {
+		{ of->may_stand_alone, FINDING_PAIR_SYNC_LEAST,
+		    RULE_TEXT(
 			"sync_least=0 is meant for a pair, but there are %d standbys: the primary may still acknowledge commits that are on its disk only",
 			nstandbys),
-		    "pcs resource update %s sync_least=1%s%s", of->name,
-		    cib_is_asynchronous(of) ? " sync_acks=1" : "",
-		    has_few ? " sync_standbys=2" : "");
-	else if (of->wants_one_standby)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_ONE_SYNC_STANDBY, of->name,
+		    FORMATTED("pcs resource update %s sync_least=1%s%s",
+			of->name, cib_is_asynchronous(of) ? " sync_acks=1" : "",
+			has_few ? " sync_standbys=2" : "") },
+		{ of->wants_one_standby, FINDING_ONE_SYNC_STANDBY,
+		    RULE_TEXT(
 			"with sync_standbys=1 only one of %d standbys is synchronous: when it fails, writes wait until another has replaced it",
 			nstandbys),
-		    "pcs resource update %s sync_standbys=2", of->name);
+		    FORMATTED(
+			"pcs resource update %s sync_standbys=2", of->name) },
+	};
+
+	if (!of->is_lite && nstandbys >= 2)
+		RULES_APPLY_FIRST(rules, of->name, findings);
 }
 
 /* Checks parameters that depend on the nodes' names or number. */
@@ -458,8 +440,8 @@ check_releases(const struct check_facts *facts, struct findings *findings)
 	for (const struct status_node *node = first_node(&facts->keeper);
 	     node != NULL; node = node->next)
 		if (status_lookup_is_older(node, newest))
-			why_set(&behind, "%s%s%s", behind.text,
-			    behind.text[0] == '\0' ? "" : ", ", node->name);
+			items_join(
+			    behind.text, sizeof(behind.text) - 1, node->name);
 	if (behind.text[0] == '\0')
 		return;
 	findings_set_remedy(
@@ -507,10 +489,11 @@ static const char *
 find_stopped(const struct check_facts *facts)
 {
 	const char *name = NULL;
-	struct why down;
 
 	for (const struct status_database *database = facts->keeper.databases;
 	     database != NULL; database = database->next) {
+		struct why down = { "" };
+
 		if (!list_nodes_of(
 			&facts->keeper, database, is_down, false, &down))
 			continue;
@@ -564,55 +547,41 @@ check_unrestarted(const struct check_keeper *keeper, struct findings *findings)
 		    "gaussha restart");
 }
 
-/*
- * Returns the value of the resource parameter "local_access" in Pacemaker's
- * configuration.
- */
-static const char *
-find_local_access(const struct cib *cib, const char *database)
-{
-	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (strcmp(cib->databases[i].name, database) == 0)
-			return cib->databases[i].local_access;
-	return "";
-}
-
-/*
- * Reports a node whose packet filter does not enforce the resource parameter
- * "local_access". If the node's status names no filter, as before 0.5.0, the
- * node has no filter rules.
- */
+/* Reports a node whose packet filter does not enforce the resource parameters
+ * "local_access" and "replication_access". */
 static void
 check_filter(const struct cib *cib, const char *database,
     const struct status_node *node, struct findings *findings)
 {
-	const char *wanted = find_local_access(cib, database);
+	const struct cib_database *of = decide_check_resource(cib, database);
+	const char *wanted = of != NULL ? of->local_access : "";
 	const char *problem = node->local_access_trouble;
 	bool has_rules = strcmp(node->local_access, wanted) == 0;
-	struct finding *finding;
+	const struct finding_rule rules[] = {
+		{ text_has_word("owner vip", wanted) &&
+			(!has_rules || problem[0] != '\0'),
+		    FINDING_PACKET_FILTER,
+		    RULE_TEXT(
+			"local_access=%s has no full effect on %s, whose other users may log in as the database's superuser: %s",
+			wanted, node->name,
+			problem[0] != '\0'
+			    ? problem
+			    : _("the keeper has not set the rules yet")),
+		    has_rules
+			? NULL
+			: RULE_TEXT(
+			      "on %s: nft list tables; ss -ltnp   # is nftables there? who listens at the port? without rules the database does not start again",
+			      node->name) },
+		{ problem[0] != '\0', FINDING_PACKET_FILTER,
+		    RULE_TEXT(
+			"replication_access may have no full effect on %s: %s",
+			node->name, problem),
+		    RULE_TEXT(
+			"on %s: nft list tables   # without rules the database does not start again",
+			node->name) },
+	};
 
-	if (!decide_check_database_has_filter(wanted)) {
-		if (problem[0] != '\0')
-			findings_set_remedy(
-			    findings_raise(findings, FINDING_PACKET_FILTER,
-				database,
-				"replication_access may have no full effect on %s: %s",
-				node->name, problem),
-			    "on %s: nft list tables   # without rules the database does not start again",
-			    node->name);
-		return;
-	}
-	if (has_rules && problem[0] == '\0')
-		return;
-	finding = findings_raise(findings, FINDING_PACKET_FILTER, database,
-	    "local_access=%s has no full effect on %s, whose other users may log in as the database's superuser: %s",
-	    wanted, node->name,
-	    problem[0] != '\0' ? problem
-			       : _("the keeper has not set the rules yet"));
-	if (!has_rules)
-		findings_set_remedy(finding,
-		    "on %s: nft list tables; ss -ltnp   # is nftables there? who listens at the port? without rules the database does not start again",
-		    node->name);
+	RULES_APPLY_FIRST(rules, database, findings);
 }
 
 static void

@@ -45,14 +45,9 @@ void check_observe_keeper(struct check_keeper *ret_keeper);
 bool decide_check_keeper_lacks_vote(
     const struct check_keeper *keeper, unsigned nnodes);
 
-/*
- * Returns true if the only node of a cluster keeps a removed node in
- * replconninfo, because the server needs one entry there. If the keeper does
- * not answer, or is older than 0.7.0, the result is true for any cluster of one
- * node.
- */
-bool decide_check_keeper_retains_peer(
-    const struct check_keeper *keeper, const char *name, unsigned nnodes);
+/* Returns the keeper's status of the database with this name, or NULL. */
+const struct status_database *decide_check_keeper_find(
+    const struct check_keeper *keeper, const char *name);
 
 void decide_check_keeper(
     const struct check_facts *facts, struct findings *findings);

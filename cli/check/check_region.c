@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/check_region.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -23,8 +24,8 @@
 
 static const char *const names[] = CHECK_REGION_NAMES;
 
-_Static_assert(sizeof(names) / sizeof(names[0]) == CHECK_REGION_SETTINGS,
-    "each setting has a name");
+_Static_assert(
+    G_N_ELEMENTS(names) == CHECK_REGION_SETTINGS, "each setting has a name");
 
 struct region_reply {
 	struct check_region_server server;
@@ -56,8 +57,8 @@ read_settings(struct session *session, struct moment deadline,
 	struct why why;
 
 	for (unsigned i = 0; i < CHECK_REGION_SETTINGS; i++)
-		snprintf(sql + strlen(sql), sizeof(sql) - strlen(sql), "'%s'%c",
-		    names[i], i + 1 < CHECK_REGION_SETTINGS ? ',' : ')');
+		TEXT_APPEND(sql, "'%s'%c", names[i],
+		    i + 1 < CHECK_REGION_SETTINGS ? ',' : ')');
 	server->has_answered =
 	    session != NULL &&
 	    session_ask(session, deadline, sql, 2, store_setting, server, &why);
@@ -246,26 +247,36 @@ is_in_directory(const char *path, const char *directory)
  * certificate still starts, and its standbys then stream without TLS.
  */
 static void
-check_tls(const struct examined_link *at)
+check_own_server(const struct examined_link *at)
 {
 	const struct check_region_server *own = &at->region->own;
-
-	if (!conf_value_is_on(own->values[CHECK_REGION_SSL]))
-		findings_set_remedy(
-		    findings_raise(at->findings, FINDING_REGION_UNENCRYPTED,
-			at->name,
+	const char *stored = at->region->tablespaces.other;
+	bool has_tls = conf_value_is_on(own->values[CHECK_REGION_SSL]);
+	const struct finding_rule rules[] = {
+		{ !has_tls, FINDING_REGION_UNENCRYPTED,
+		    RULE_TEXT(
 			"ssl is off: this node sends WAL to %s unencrypted, unless the network encrypts it",
 			at->region->other.name),
-		    "set ssl=on, ssl_cert_file and ssl_key_file " EVERYWHERE
-		    ", then gaussha restart");
-	else if (is_in_directory(
-		     own->values[CHECK_REGION_CERTIFICATE], at->datadir) ||
-		 is_in_directory(own->values[CHECK_REGION_KEY], at->datadir))
-		findings_set_remedy(
-		    findings_raise(at->findings, FINDING_REGION_KEY_IN_DATA,
-			at->name,
-			"the server's certificate or key is in the data directory: gaussha region follow replaces that without them, and TLS then fails"),
-		    "copy them to another directory, set ssl_cert_file, ssl_key_file and any ssl_ca_file to their absolute paths, then gaussha restart");
+		    _("set ssl=on, ssl_cert_file and ssl_key_file " EVERYWHERE
+		      ", then gaussha restart") },
+		{ has_tls &&
+			(is_in_directory(own->values[CHECK_REGION_CERTIFICATE],
+			     at->datadir) ||
+			    is_in_directory(
+				own->values[CHECK_REGION_KEY], at->datadir)),
+		    FINDING_REGION_KEY_IN_DATA,
+		    _("the server's certificate or key is in the data directory: gaussha region follow replaces that without them, and TLS then fails"),
+		    _("copy them to another directory, set ssl_cert_file, ssl_key_file and any ssl_ca_file to their absolute paths, then gaussha restart") },
+		{ stored[0] != '\0', FINDING_REGION_TABLESPACE_NAME,
+		    RULE_TEXT(
+			"a tablespace is stored under the pgxc_node_name %s, but the server has the name %s and cannot read it",
+			stored, at->region->own.values[CHECK_REGION_NODE_NAME]),
+		    RULE_TEXT(
+			"gaussha rebuild NODE   # if this node is a standby; on a primary, set pgxc_node_name = '%s' in postgresql.conf, then gaussha restart",
+			stored) },
+	};
+
+	RULES_APPLY(rules, at->name, at->findings);
 }
 
 /*
@@ -293,33 +304,19 @@ check_copied(const struct examined_link *at, enum check_region_setting setting)
 		    strcmp(local, server->values[setting]) == 0 ||
 		    (keeps_settings(&region->own) && keeps_settings(server)))
 			continue;
-		findings_set_guc_remedy(
+		findings_set_remedy(
 		    findings_raise(at->findings, FINDING_REGION_SETTING_DIFFERS,
 			at->name,
 			"%s is '%s' here and '%s' on %s of the region %s, but openGauss copies the primary's value to both regions",
 			names[setting], local, server->values[setting],
 			region->other.hosts[i], region->other.name),
-		    at->owner, at->datadir, "set",
-		    "sync_config_strategy=none_node",
-		    _(EVERYWHERE
-			", then gaussha restart; restore any overwritten value"));
+		    "%s",
+		    RULE_GS_GUC(at->owner, at->datadir, "set",
+			"sync_config_strategy=none_node",
+			_(EVERYWHERE
+			    ", then gaussha restart; restore any overwritten value")));
 		return;
 	}
-}
-
-static void
-check_tablespaces(const struct examined_link *at)
-{
-	const char *stored = at->region->tablespaces.other;
-
-	if (stored[0] != '\0')
-		findings_set_remedy(
-		    findings_raise(at->findings, FINDING_REGION_TABLESPACE_NAME,
-			at->name,
-			"a tablespace is stored under the pgxc_node_name %s, but the server has the name %s and cannot read it",
-			stored, at->region->own.values[CHECK_REGION_NODE_NAME]),
-		    "gaussha rebuild NODE   # if this node is a standby; on a primary, set pgxc_node_name = '%s' in postgresql.conf, then gaussha restart",
-		    stored);
 }
 
 /* Checks that both regions have the same pgxc_node_name.  openGauss may copy it
@@ -362,8 +359,8 @@ decide_check_region(const struct check_region *region, const char *database,
 	if (!region->own.has_answered)
 		return;
 	check_uuid(&at);
-	check_tls(&at);
-	check_tablespaces(&at);
+	check_own_server(&at);
+
 	check_node_name(&at);
 	for (unsigned i = CHECK_REGION_COPIED; i < CHECK_REGION_SETTINGS; i++)
 		check_copied(&at, i);

@@ -2,11 +2,13 @@
 #include "cli/check/check_result.h"
 
 #include <ctype.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/cluster/json_table.h"
+#include "cli/items.h"
 #include "lib/json.h"
 #include "lib/text.h"
 
@@ -25,7 +27,7 @@ skip_measurement(const char *text)
 	if (text[0] != ' ' || !isdigit((unsigned char)text[1]))
 		return text;
 	end = text + 1 + strspn(text + 1, "0123456789.");
-	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++) {
+	for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
 		size_t n = strlen(units[i]);
 
 		if (strncmp(end, units[i], n) == 0 &&
@@ -156,8 +158,8 @@ static bool
 merge_output(struct check_result *result, const char *output, uint64_t reporter)
 {
 	const char *begin = strstr(output, "{\"faults\":");
-	char *line =
-	    begin == NULL ? NULL : strndup(begin, strcspn(begin, "\n"));
+	g_autofree char *line =
+	    begin == NULL ? NULL : g_strndup(begin, strcspn(begin, "\n"));
 	struct json_storage *storage;
 	struct sent_result sent;
 	struct why why;
@@ -166,7 +168,7 @@ merge_output(struct check_result *result, const char *output, uint64_t reporter)
 	if (line == NULL)
 		return false;
 	storage = json_table_parse(line, &sent_result_table, &sent, &why);
-	free(line);
+
 	if (storage == NULL)
 		return false;
 	for (const struct sent_finding *at = sent.findings; at != NULL;
@@ -247,7 +249,7 @@ check_result_names(const struct check_result *result, uint64_t set)
 {
 	static char text[NAMES_MAX];
 	const char *names[CHECK_RESULT_NODES_MAX] = { 0 };
-	size_t nnames = 0, n = 0;
+	size_t nnames = 0;
 
 	for (unsigned i = 0; i < result->nnodes; i++)
 		if ((set & NODE_BIT(i)) != 0)
@@ -255,8 +257,7 @@ check_result_names(const struct check_result *result, uint64_t set)
 	qsort(names, nnames, sizeof(names[0]), compare_names);
 	text[0] = '\0';
 	for (size_t i = 0; i < nnames; i++)
-		n += (size_t)snprintf(text + n, sizeof(text) - n, "%s%s",
-		    i == 0 ? "" : ", ", names[i]);
+		items_join(text, sizeof(text), names[i]);
 	return text;
 }
 

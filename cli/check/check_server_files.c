@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/check_server_files.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -103,8 +104,7 @@ find_loose_program(
 		"lib" };
 	char path[PATH_MAX + 16] = "", real[PATH_MAX];
 
-	for (size_t i = 0;
-	     i < sizeof(parts) / sizeof(parts[0]) && path[0] == '\0'; i++) {
+	for (size_t i = 0; i < G_N_ELEMENTS(parts) && path[0] == '\0'; i++) {
 		snprintf(
 		    path, sizeof(path), "%s/%s", instance->gausshome, parts[i]);
 		if (realpath(path, real) == NULL)
@@ -161,7 +161,7 @@ check_observe_server_files(
 	}
 }
 
-struct finding *
+void
 decide_unix_socket(const char *subject, const char *owner, const char *datadir,
     struct findings *findings)
 {
@@ -170,10 +170,9 @@ decide_unix_socket(const char *subject, const char *owner, const char *datadir,
 	    "unix_socket_permissions admits other users than %s: they can be the database's superuser without a password, whatever pg_hba.conf says",
 	    owner);
 
-	findings_set_guc_remedy(finding, owner, datadir, "set",
-	    "unix_socket_permissions=0700",
-	    _("on every node; from the next start on"));
-	return finding;
+	findings_set_remedy(finding, "%s",
+	    RULE_GS_GUC(owner, datadir, "set", "unix_socket_permissions=0700",
+		_("on every node; from the next start on")));
 }
 
 static void
@@ -195,6 +194,20 @@ decide_check_server_files(const struct check_server_files *files,
     const char *database, const char *owner, const char *datadir,
     struct findings *findings)
 {
+	const struct finding_rule rules[] = {
+		{ files->loose_program[0] != '\0', FINDING_PROGRAM_WRITABLE,
+		    RULE_TEXT(
+			"other users can change %s, and so run any program as %s",
+			files->loose_program, owner),
+		    RULE_TEXT(
+			"move the programs to a directory of root or %s; use chown and chmod o-w only if you know this path, because a link of %s can lead anywhere",
+			owner, owner) },
+		{ files->has_single_log, FINDING_LOG_UNLIMITED,
+		    _("logging_collector is off: the server's log is a single file that grows without limit"),
+		    RULE_GS_GUC(owner, datadir, "set", "logging_collector=on",
+			_("from the next start on")) },
+	};
+
 	check_defect(&files->start, database, findings);
 	check_defect(&files->tls, database, findings);
 	if (files->lost_socket[0] != '\0')
@@ -212,17 +225,5 @@ decide_check_server_files(const struct check_server_files *files,
 		    owner);
 	if (files->has_wide_socket)
 		decide_unix_socket(database, owner, datadir, findings);
-	if (files->loose_program[0] != '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_PROGRAM_WRITABLE, database,
-			"other users can change %s, and so run any program as %s",
-			files->loose_program, owner),
-		    "move the programs to a directory of root or %s; use chown and chmod o-w only if you know this path, because a link of %s can lead anywhere",
-		    owner, owner);
-	if (files->has_single_log)
-		findings_set_guc_remedy(
-		    findings_raise(findings, FINDING_LOG_UNLIMITED, database,
-			"logging_collector is off: the server's log is a single file that grows without limit"),
-		    owner, datadir, "set", "logging_collector=on",
-		    _("from the next start on"));
+	RULES_APPLY(rules, database, findings);
 }

@@ -52,6 +52,13 @@ void decide_check_server_files(const struct check_server_files *files,
     const char *database, const char *owner, const char *datadir,
     struct findings *findings);
 
+/* An address, and the rule for the owner from it, as pg_hba.conf writes them.
+ */
+#define SINGLE_HOST(address)                                                   \
+	FORMATTED("%s/%s", address, strchr(address, ':') != NULL ? "128" : "32")
+#define TRUST_RULE(owner, address)                                             \
+	FORMATTED("host all %s %s trust", owner, SINGLE_HOST(address))
+
 #define THREAD_POOL_ON "enable_thread_pool=on"
 #define THREAD_POOL_RISK                                                       \
 	"enable_thread_pool is off: whoever reaches the clients' port may become the superuser, because openGauss does not always ask for a password there"
@@ -84,10 +91,10 @@ bool server_settings_read(
     const struct instance *instance, struct server_settings *ret_settings);
 
 /*
- * Adds and returns the fault that other users can connect to the Unix socket
+ * Adds the fault that other users can connect to the Unix socket
  * (has_wide_socket). Pure.
  */
-struct finding *decide_unix_socket(const char *subject, const char *owner,
+void decide_unix_socket(const char *subject, const char *owner,
     const char *datadir, struct findings *findings);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/check_timeouts.h"
 
+#include <glib.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -39,7 +40,7 @@ parse_ms(const char *text, int64_t unit_ms)
 	unit += strspn(unit, " ");
 	if (number < 0 || number > INT32_MAX)
 		return 0;
-	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++)
+	for (size_t i = 0; i < G_N_ELEMENTS(units); i++)
 		if (items_have(units[i].names, unit))
 			return number * units[i].ms;
 	return unit[0] == '\0' ? number * unit_ms : 0;
@@ -103,7 +104,7 @@ add_fencing(const struct xpath_element *primitive, const char *resource,
 	static const char *const names[] = { "pcmk_reboot_timeout",
 		"pcmk_off_timeout", "timeout" };
 
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+	for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
 		bool is_own = strcmp(names[i], "timeout") == 0;
 		const char *value = xpath_pair(primitive, "instance_attributes",
 		    names[i], is_own ? "" : defaults->fencing);
@@ -241,7 +242,7 @@ decide_timeouts_default_s(enum timeout_kind kind)
 bool
 decide_timeouts_defaults_suffice(unsigned tolerance_s)
 {
-	for (unsigned kind = 0; kind < sizeof(rules) / sizeof(rules[0]); kind++)
+	for (unsigned kind = 0; kind < G_N_ELEMENTS(rules); kind++)
 		if (least_s(kind, tolerance_s) > rules[kind].default_s)
 			return false;
 	return true;
@@ -283,18 +284,6 @@ static const char subject[] = "corosync";
 
 #define REMEDY "gaussha tolerate %u --apply"
 
-static void
-describe(const struct lease_times *times, struct findings *findings)
-{
-	if (times->tolerance_s != 0)
-		findings_add(findings, SEVERITY_OK, subject,
-		    "the cluster tolerates stalls of %u s", times->tolerance_s);
-	else
-		findings_add(findings, SEVERITY_OK, subject,
-		    "a silent primary is fenced %ld s after its last message; gaussha tolerate sets this time",
-		    (long)(times->wait_ms + 999) / 1000);
-}
-
 /* Returns true and names the timer in *ret_timer if one would expire during a
  * tolerated stall. */
 static bool
@@ -327,111 +316,92 @@ check_consistency(const struct check_facts *facts, unsigned tolerance_s,
     struct findings *findings)
 {
 	const struct check_corosync *corosync = &facts->corosync;
-	struct why timer;
-
-	if (corosync->file_tolerance_s != tolerance_s)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_TIMERS_DIFFER, subject,
-			"corosync.conf has other timers than are in effect, as after an interrupted gaussha tolerate"),
-		    REMEDY,
-		    corosync->file_tolerance_s != 0 ? corosync->file_tolerance_s
-						    : tolerance_s);
-	else if (tolerance_s != 0 &&
-		 find_short_timer(facts, tolerance_s, &timer))
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_TIMEOUT_SHORT, subject,
-			"%s is too short for stalls of %u s", timer.text,
+	struct why timer = { "" };
+	bool differs = corosync->file_tolerance_s != tolerance_s;
+	bool is_short =
+	    tolerance_s != 0 && find_short_timer(facts, tolerance_s, &timer);
+	const struct finding_rule checks[] = {
+		{ differs, FINDING_TIMERS_DIFFER,
+		    _("corosync.conf has other timers than are in effect, as after an interrupted gaussha tolerate"),
+		    FORMATTED(REMEDY, corosync->file_tolerance_s != 0
+					  ? corosync->file_tolerance_s
+					  : tolerance_s) },
+		{ !differs && is_short, FINDING_TIMEOUT_SHORT,
+		    RULE_TEXT("%s is too short for stalls of %u s", timer.text,
 			tolerance_s),
-		    REMEDY, tolerance_s);
-	if (facts->timeouts_error.text[0] != '\0')
-		findings_raise(findings, FINDING_TIMEOUTS_UNKNOWN, subject,
-		    "Pacemaker's timeouts were not compared with the tolerance: %s",
-		    facts->timeouts_error.text);
-	if (corosync->sbd_watchdog_s != 0 &&
-	    corosync->sbd_watchdog_s <= tolerance_s)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_SBD_BELOW_TOLERANCE,
-			subject,
+		    FORMATTED(REMEDY, tolerance_s) },
+		{ facts->timeouts_error.text[0] != '\0',
+		    FINDING_TIMEOUTS_UNKNOWN,
+		    RULE_TEXT(
+			"Pacemaker's timeouts were not compared with the tolerance: %s",
+			facts->timeouts_error.text),
+		    NULL },
+		{ corosync->sbd_watchdog_s != 0 &&
+			corosync->sbd_watchdog_s <= tolerance_s,
+		    FINDING_SBD_BELOW_TOLERANCE,
+		    RULE_TEXT(
 			"SBD resets a node that stalls for %u s, although the tolerance is %u s",
 			corosync->sbd_watchdog_s, tolerance_s),
-		    "in /etc/sysconfig/sbd or /etc/default/sbd: raise SBD_WATCHDOG_TIMEOUT; on every node, then stop and start the cluster");
-}
+		    _("in /etc/sysconfig/sbd or /etc/default/sbd: raise SBD_WATCHDOG_TIMEOUT; on every node, then stop and start the cluster") },
+	};
 
-static long
-tolerated_stall_s(const struct check_corosync *corosync)
-{
-	return (corosync->token_ms + corosync->consensus_ms) / 1000;
-}
-
-/*
- * Reports a fence_gaussha resource with mode=gate and no pcmk_off_timeout. The
- * check is skipped if the tolerance for stalls needs more than the default
- * timeouts, because the device then needs longer than the 5 s that the remedy
- * sets.
- */
-static void
-check_gate(const struct check_facts *facts, struct findings *findings)
-{
-	const char *gate = facts->timeouts.slow_gate;
-
-	if (gate[0] != '\0' &&
-	    decide_timeouts_defaults_suffice(
-		(unsigned)tolerated_stall_s(&facts->corosync)))
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_GATE_TIMEOUT, gate,
-			"it has no timeout of its own, so Pacemaker may wait for more than a minute before it uses a power switch"),
-		    "pcs stonith update %s pcmk_off_timeout=5", gate);
-}
-
-/*
- * Suggests a tolerance for stalls of twice the longest observed stall. The
- * finding is not a warning, because a site may prefer a quick failover, or may
- * have removed the cause.
- */
-static void
-check_stall(const struct check_facts *facts, struct findings *findings)
-{
-	const struct check_keeper *keeper = &facts->keeper;
-	long tolerated_s = tolerated_stall_s(&facts->corosync);
-	long advised_s = (2 * keeper->stall_ms + 999) / 1000;
-
-	if (advised_s > TOLERANCE_MAX_S)
-		advised_s = TOLERANCE_MAX_S;
-	if (advised_s > tolerated_s)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_STALL, subject,
-			"a node or the network stalled for %.1f s at %s, and a node is rebooted after about %ld s",
-			(double)keeper->stall_ms / 1000, keeper->stall_time,
-			tolerated_s),
-		    REMEDY "   # a failover then takes longer",
-		    (unsigned)advised_s);
-}
-
-/* Before 0.6.0, a cluster of virtual machines got the timers of hardware. */
-static void
-check_virtual(const struct check_facts *facts, struct findings *findings)
-{
-	long tolerated_s = tolerated_stall_s(&facts->corosync);
-
-	if (facts->watchdog.survey.is_virtual && tolerated_s > 0 &&
-	    tolerated_s < TOLERANCE_VIRTUAL_S)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_TOLERANCE_VIRTUAL, subject,
-			"this virtual machine is rebooted after a stall of about %ld s, which a snapshot or a migration can cause",
-			tolerated_s),
-		    REMEDY "   # a failover then takes longer",
-		    (unsigned)TOLERANCE_VIRTUAL_S);
+	RULES_APPLY(checks, subject, findings);
 }
 
 void
 decide_check_tolerance(
     const struct check_facts *facts, struct findings *findings)
 {
-	struct lease_times times = check_corosync_times(&facts->corosync);
+	const struct check_keeper *keeper = &facts->keeper;
+	const char *gate = facts->timeouts.slow_gate;
+	const struct lease_times times = check_corosync_times(&facts->corosync);
+	long tolerated_s =
+	    (facts->corosync.token_ms + facts->corosync.consensus_ms) / 1000;
+	long advised_s =
+	    MIN((2 * keeper->stall_ms + 999) / 1000, TOLERANCE_MAX_S);
+	const struct finding_rule tolerance[] = {
+		{ times.tolerance_s != 0, RULE_PASSED,
+		    RULE_TEXT("the cluster tolerates stalls of %u s",
+			times.tolerance_s),
+		    NULL },
+		{ true, RULE_PASSED,
+		    RULE_TEXT(
+			"a silent primary is fenced %ld s after its last message; gaussha tolerate sets this time",
+			(long)(times.wait_ms + 999) / 1000),
+		    NULL },
+	};
+	/* With a higher tolerance, the device needs longer than the 5 s that
+	 * the remedy sets. */
+	const struct finding_rule fencing[] = {
+		{ gate[0] != '\0' &&
+			decide_timeouts_defaults_suffice((unsigned)tolerated_s),
+		    FINDING_GATE_TIMEOUT,
+		    _("it has no timeout of its own, so Pacemaker may wait for more than a minute before it uses a power switch"),
+		    FORMATTED(
+			"pcs stonith update %s pcmk_off_timeout=5", gate) },
+	};
+	const struct finding_rule stalls[] = {
+		{ facts->watchdog.survey.is_virtual && tolerated_s > 0 &&
+			tolerated_s < TOLERANCE_VIRTUAL_S,
+		    FINDING_TOLERANCE_VIRTUAL,
+		    RULE_TEXT(
+			"this virtual machine is rebooted after a stall of about %ld s, which a snapshot or a migration can cause",
+			tolerated_s),
+		    RULE_TEXT(REMEDY "   # a failover then takes longer",
+			(unsigned)TOLERANCE_VIRTUAL_S) },
+		/* This is no warning, because a site may prefer a quick
+		   failover, or may have removed the cause. */
+		{ advised_s > tolerated_s, FINDING_STALL,
+		    RULE_TEXT(
+			"a node or the network stalled for %.1f s at %s, and a node is rebooted after about %ld s",
+			(double)keeper->stall_ms / 1000, keeper->stall_time,
+			tolerated_s),
+		    RULE_TEXT(REMEDY "   # a failover then takes longer",
+			(unsigned)advised_s) },
+	};
 
-	describe(&times, findings);
+	RULES_APPLY_FIRST(tolerance, subject, findings);
 	check_consistency(facts, times.tolerance_s, findings);
-	check_gate(facts, findings);
-	check_virtual(facts, findings);
-	check_stall(facts, findings);
+	RULES_APPLY(fencing, gate, findings);
+	RULES_APPLY(stalls, subject, findings);
 }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,9 +14,8 @@
 #include "lib/translate.h"
 #include "protocol/storage_claim.h"
 
-#define ARCHIVE_MS   5000
-#define RESPONSE_MS  10000
-#define COUNT(table) (sizeof(table) / sizeof((table)[0]))
+#define ARCHIVE_MS  5000
+#define RESPONSE_MS 10000
 
 static void
 find_gap(const struct instance *instance, const void *directory,
@@ -105,8 +105,8 @@ check_observe_wal(
 	};
 	struct why why;
 
-	if (!conf_file_read(
-		instance, "postgresql.conf", settings, COUNT(settings), &why))
+	if (!conf_file_read(instance, "postgresql.conf", settings,
+		G_N_ELEMENTS(settings), &why))
 		return;
 	/*
 	 * openGauss copies archive_mode to the other nodes, but not
@@ -115,12 +115,12 @@ check_observe_wal(
 	database->archives_nowhere = conf_value_is_on(settings[MODE].value) &&
 				     settings[COMMAND].value[0] == '\0' &&
 				     settings[DEST].value[0] == '\0';
-	if (conf_value_is_on(settings[MODE].value))
+	if (conf_value_is_on(settings[MODE].value)) {
 		observe_archive(instance, settings[COMMAND].value,
 		    settings[DEST].value, database);
-	if (conf_value_is_on(settings[MODE].value))
 		observe_storage(instance, settings[COMMAND].value,
 		    settings[TIMEOUT].value, database);
+	}
 	database->loses_slots =
 	    strcasecmp(settings[LEVEL].value, "logical") == 0 &&
 	    !conf_value_is_on(settings[SLOT_LOG].value);
@@ -133,97 +133,70 @@ check_observe_wal(
  */
 #define LONG_REPLAY_MS 10000
 
-static void
-suggest_setting(const struct check_facts *facts, unsigned i,
-    struct finding *finding, const char *setting)
-{
-	findings_set_guc_remedy(finding, facts->databases[i].owner,
-	    facts->cluster.cib.databases[i].datadir, "reload", setting,
-	    _("on every node"));
-}
-
-static long
-find_replay_ms(const struct status_database *database, const char *name)
-{
-	for (; database != NULL; database = database->next)
-		if (strcmp(database->name, name) == 0)
-			return (long)database->outlook.replay_ms;
-	return 0;
-}
+#define RELOAD(setting)                                                        \
+	RULE_GS_GUC(database->owner, of->datadir, "reload", setting,           \
+	    _("on every node"))
 
 static void
-check_replay(
+check_wal(
     const struct check_facts *facts, unsigned i, struct findings *findings)
 {
 	const struct check_database *database = &facts->databases[i];
-	const char *name = facts->cluster.cib.databases[i].name;
-	long replay_ms = find_replay_ms(facts->keeper.databases, name);
-
-	if (database->is_lite && database->has_replay_target)
-		suggest_setting(facts, i,
-		    findings_raise(findings, FINDING_REPLAY_TARGET_LITE, name,
-			"recovery_time_target is set: it breaks the replication of openGauss Lite"),
-		    "recovery_time_target=0");
-	if (!database->is_lite && !database->has_replay_target &&
-	    replay_ms >= LONG_REPLAY_MS)
-		suggest_setting(facts, i,
-		    findings_raise(findings, FINDING_REPLAY_SLOW, name,
-			"a failover would first replay WAL for %ld s: recovery_time_target limits that by delaying commits, for seconds if replay stalls (not in a server built with --enable-lite-mode)",
-			replay_ms / 1000),
-		    "recovery_time_target=10");
-}
-
-static void
-check_storage(
-    const struct check_facts *facts, unsigned i, struct findings *findings)
-{
-	const struct check_database *database = &facts->databases[i];
+	const struct cib_database *of = &facts->cluster.cib.databases[i];
 	const struct check_storage_problems *problems =
 	    &database->storage_problems;
-	const char *name = facts->cluster.cib.databases[i].name;
-	char path[SHELL_WORDS_PATH_MAX];
-
-	shell_words_path(database->storage, path);
-	if (database->archive_silence.text[0] != '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_ARCHIVE_SILENT, name,
+	const char *name = of->name, *path = QUOTED_PATH(database->storage);
+	const struct status_database *status =
+	    decide_check_keeper_find(&facts->keeper, name);
+	long replay_ms = status != NULL ? (long)status->outlook.replay_ms : 0;
+	bool is_foreign = problems->foreign.text[0] != '\0';
+	const struct finding_rule rules[] = {
+		{ database->loses_slots, FINDING_SLOT_LOG_OFF,
+		    _("wal_level is logical, but enable_slot_log is off: a logical replication slot that is made now does not survive a failover"),
+		    RELOAD("enable_slot_log=on") },
+		{ database->is_lite && database->has_replay_target,
+		    FINDING_REPLAY_TARGET_LITE,
+		    _("recovery_time_target is set: it breaks the replication of openGauss Lite"),
+		    RELOAD("recovery_time_target=0") },
+		{ !database->is_lite && !database->has_replay_target &&
+			replay_ms >= LONG_REPLAY_MS,
+		    FINDING_REPLAY_SLOW,
+		    RULE_TEXT(
+			"a failover would first replay WAL for %ld s: recovery_time_target limits that by delaying commits, for seconds if replay stalls (not in a server built with --enable-lite-mode)",
+			replay_ms / 1000),
+		    RELOAD("recovery_time_target=10") },
+		{ database->archive_silence.text[0] != '\0',
+		    FINDING_ARCHIVE_SILENT,
+		    RULE_TEXT(
 			"%s: a backup or the archiving of WAL on this node waits for it",
 			database->archive_silence.text),
-		    "check the storage's server, and this node's network to it");
-	if (problems->foreign.text[0] != '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_ARCHIVE_FOREIGN, name,
-			"this node cannot archive WAL: %s",
+		    _("check the storage's server, and this node's network to it") },
+		{ is_foreign, FINDING_ARCHIVE_FOREIGN,
+		    RULE_TEXT("this node cannot archive WAL: %s",
 			problems->foreign.text),
-		    "gaussha set archive_mode=off --db %s --apply   # on a copy; or give it a directory of its own with gaussha backup setup",
-		    name);
-	else if (database->archives_without_limit)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_ARCHIVE_UNLIMITED, name,
-			"archive_timeout is 0: the commits of a quiet database can stay out of the archive until the next backup"),
-		    "gaussha backup setup %s --db %s", path, name);
-	if (problems->exposed.text[0] != '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_BACKUP_EXPOSED, name,
+		    RULE_TEXT(
+			"gaussha set archive_mode=off --db %s --apply   # on a copy; or give it a directory of its own with gaussha backup setup",
+			name) },
+		{ !is_foreign && database->archives_without_limit,
+		    FINDING_ARCHIVE_UNLIMITED,
+		    _("archive_timeout is 0: the commits of a quiet database can stay out of the archive until the next backup"),
+		    FORMATTED("gaussha backup setup %s --db %s", path, name) },
+		{ problems->exposed.text[0] != '\0', FINDING_BACKUP_EXPOSED,
+		    RULE_TEXT(
 			"%s: whoever can change the backups' storage can become the database's superuser",
 			problems->exposed.text),
-		    "let only root and %s write in %s, and replace links by bind mounts",
-		    database->owner, path);
+		    RULE_TEXT(
+			"let only root and %s write in %s, and replace links by bind mounts",
+			database->owner, path) },
+	};
+
+	RULES_APPLY(rules, name, findings);
 }
 
 void
 decide_check_wal(const struct check_facts *facts, struct findings *findings)
 {
-	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
-		if (!facts->databases[i].is_fit)
-			continue;
-		if (facts->databases[i].loses_slots)
-			suggest_setting(facts, i,
-			    findings_raise(findings, FINDING_SLOT_LOG_OFF,
-				facts->cluster.cib.databases[i].name,
-				"wal_level is logical, but enable_slot_log is off: a logical replication slot that is made now does not survive a failover"),
-			    "enable_slot_log=on");
-		check_replay(facts, i, findings);
-		check_storage(facts, i, findings);
-	}
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
+		if (facts->databases[i].is_fit)
+			check_wal(facts, i, findings);
 }

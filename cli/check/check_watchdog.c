@@ -21,55 +21,27 @@
 static const char *
 run_modprobe(const char *option, const char *module)
 {
+	g_autofree char *found = g_find_program_in_path("modprobe");
+
 	/* cron's PATH has no sbin. */
-	static const char *const programs[] = { "modprobe", "/sbin/modprobe" };
-	static struct run tool;
-	struct why why;
-
-	for (size_t i = 0; i < sizeof(programs) / sizeof(programs[0]); i++) {
-		const char *const argv[] = { programs[i], option, module,
-			NULL };
-
-		if (tool_run(argv, &tool, &why))
-			return tool.output;
-		if (tool.exit_status > 0)
-			break;
-	}
-	return NULL;
+	return HOST_OUTPUT(
+	    found != NULL ? "modprobe" : "/sbin/modprobe", option, module);
 }
 
-static bool
-file_lists(const char *path, const char *module)
-{
-	FILE *file = fopen(path, "re");
-	char line[256], name[64];
-	bool lists = false;
-
-	if (file == NULL)
-		return false;
-	while (!lists && fgets(line, sizeof(line), file) != NULL) {
-		if (sscanf(line, "%63s", name) != 1)
-			continue;
-		for (char *at = name; (at = strchr(at, '-')) != NULL; at++)
-			*at = '_';
-		lists = strcmp(name, module) == 0;
-	}
-	fclose(file);
-	return lists;
-}
-
-/* Returns true if modules-load.d lists the module, whose name has "_" in place
- * of "-".  Files in /run are ignored, because they do not survive a boot. */
+/* Returns true if modules-load.d lists a module that matches this pattern.
+ * Files in /run are ignored, because they do not survive a boot. */
 static bool
 is_listed(const char *module)
 {
+	g_autofree char *pattern = g_strdup_printf("^\\s*%s(\\s|$)", module);
 	glob_t files = { .gl_pathc = 0 };
 	bool lists = false;
 
 	(void)glob("{/etc,/usr/local/lib,/usr/lib,/lib}/modules-load.d/*.conf",
 	    GLOB_BRACE, NULL, &files);
 	for (size_t i = 0; i < files.gl_pathc; i++)
-		lists |= file_lists(files.gl_pathv[i], module);
+		lists |= host_matches(
+		    pattern, host_read_file("", files.gl_pathv[i]));
 	globfree(&files);
 	return lists;
 }
@@ -85,7 +57,7 @@ observe_modules(struct host_watchdog *host)
 	const char *steps;
 
 	host->knows_modules = geteuid() == 0;
-	host->lists_ipmi = is_listed("ipmi_watchdog");
+	host->lists_ipmi = is_listed("ipmi[-_]watchdog");
 	host->can_load = run_modprobe("--dry-run", "softdog") != NULL;
 	if (!host->can_load)
 		return;
@@ -100,7 +72,7 @@ observe_modules(struct host_watchdog *host)
 	}
 	host->lists_softdog =
 	    (!host->is_blacklisted && is_listed("softdog")) ||
-	    (is_listed("gaussha_softdog") &&
+	    (is_listed("gaussha[-_]softdog") &&
 		run_modprobe("--show-depends", HOST_WATCHDOG_ALIAS) != NULL);
 }
 
@@ -298,105 +270,39 @@ names_device(const struct cib_database *of)
 	return strcmp(of->watchdog_device, WATCHDOG_DEFAULT) != 0;
 }
 
-static void
-check_soft(const struct cib_database *of, struct findings *findings)
-{
-	struct finding *finding = findings_raise(findings,
-	    of->may_stand_alone ? FINDING_SOFT_LEASE_ALONE : FINDING_SOFT_LEASE,
-	    of->name,
-	    "lease=soft: nothing stops a primary whose keeper hangs. Until its node is fenced,%s clients may read old data from it",
-	    of->may_stand_alone
-		? _(" it may acknowledge commits alone (sync_least=0), and")
-		: "");
+/* The arguments for "%s%s%s%s": a device, and its driver if that is known. */
+#define DEVICE_NAME(device)                                                    \
+	(device)->path, (device)->identity[0] == '\0' ? "" : " (",             \
+	    (device)->identity, (device)->identity[0] == '\0' ? "" : ")"
 
-	findings_set_remedy(finding,
-	    "pcs resource update %s lease=watchdog   # if the nodes have one: gaussha prepare sets it up",
-	    of->name);
-}
-
-/* Sets the remedy for an unusable watchdog.  *any is the verdict on all devices
- * of the node, not only the configured one. */
-static void
-suggest_remedy(struct finding *finding, const struct cib_database *of,
-    const struct host_watchdog_verdict *any)
+/* Writes the remedy for an unusable watchdog.  *any is the verdict on all
+ * devices of the node, not only the configured one. */
+static const char *
+choose_other(const struct cib_database *of,
+    const struct host_watchdog_verdict *any, char ret_remedy[FORMATTED_MAX])
 {
 	if (!names_device(of))
-		findings_set_remedy(finding, "%s", any->remedy);
-	else if (is_usable(any))
-		findings_set_remedy(finding,
-		    "pcs resource update %s watchdog_device=   # each keeper then chooses a device that it can trust, here %s",
+		return any->remedy;
+	if (is_usable(any))
+		return findings_format(ret_remedy,
+		    _("pcs resource update %s watchdog_device=   # each keeper then chooses a device that it can trust, here %s"),
 		    of->name, any->device.path);
-	else
-		findings_set_remedy(finding,
-		    "pcs resource update %s watchdog_device=; %s", of->name,
-		    any->remedy);
+	return findings_format(ret_remedy,
+	    _("pcs resource update %s watchdog_device=; %s"), of->name,
+	    any->remedy);
 }
 
-static void
-check_device(const struct cib_database *of, const struct host_watchdog *host,
-    const struct watchdog_traits *device, int64_t lease_ms,
-    struct findings *findings)
-{
-	unsigned reset_s = decide_watchdog_trust_reset_s(
-	    device, decide_watchdog_trust_timeout_s(device, host->goal_s));
-
-	findings_add(findings, SEVERITY_OK, of->name,
-	    "the watchdog %s%s%s%s resets this node when its keeper is silent for %u s, before the lease of %.1f s ends",
-	    device->path, device->identity[0] == '\0' ? "" : " (",
-	    device->identity, device->identity[0] == '\0' ? "" : ")", reset_s,
-	    (double)lease_ms / 1000);
-	if (device->is_nowayout)
-		findings_raise(findings, FINDING_WATCHDOG_NOWAYOUT, of->name,
-		    "the kernel never stops this watchdog (nowayout): once it was opened, the node is reset if its keeper stops for %u s, even on a standby",
-		    reset_s);
-}
-
-/*
- * Reports a watchdog that could reset the node during a tolerated stall. Some
- * devices round their timeout to steps of 2 s, which can remove the margin of
- * one second between the tolerance and the reset.
- */
-static void
-check_reserve(const struct cib_database *of, const struct host_watchdog *host,
-    const struct watchdog_traits *device, unsigned tolerance_s,
-    struct findings *findings)
-{
-	unsigned reset_s = decide_watchdog_trust_reset_s(
-	    device, decide_watchdog_trust_timeout_s(device, host->goal_s));
-
-	if (tolerance_s != 0 && reset_s <= tolerance_s)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_WATCHDOG_EARLY, of->name,
-			"the watchdog %s can reset this node just before a stall has lasted %u s, because it needs an odd tolerance",
-			device->path, tolerance_s),
-		    "gaussha tolerate %u --apply",
-		    tolerance_s < TOLERANCE_MAX_S ? tolerance_s + 1
-						  : tolerance_s - 1);
-}
-
-/*
- * Reports that the running keeper uses a watchdog that cannot be trusted to
- * reset the node, which a keeper of an older GaussHA version may do. Returns
- * true if it has added a finding.
- */
+/* Returns true and sets *why if the running keeper uses a watchdog that cannot
+ * be trusted to reset the node. */
 static bool
-check_in_use(const struct cib_database *of, const struct host_watchdog *host,
-    struct findings *findings)
+is_unfit_in_use(const struct host_watchdog *host, struct why *why)
 {
-	for (unsigned i = 0; i < host->survey.n; i++) {
-		const struct watchdog_traits *device = &host->survey.devices[i];
-		struct why why;
-
-		if (!device->is_keepers ||
-		    decide_watchdog_trust(device, host->survey.is_virtual,
-			host->limit_s, &why) == TRUST_GIVEN)
-			continue;
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_WATCHDOG_UNFIT, of->name,
-			"%s, but the running keeper relies on it", why.text),
-		    "systemctl restart gausshad   # it loads softdog; the database keeps running");
-		return true;
-	}
+	for (unsigned i = 0; i < host->survey.n; i++)
+		if (host->survey.devices[i].is_keepers &&
+		    decide_watchdog_trust(&host->survey.devices[i],
+			host->survey.is_virtual, host->limit_s,
+			why) != TRUST_GIVEN)
+			return true;
 	return false;
 }
 
@@ -420,22 +326,52 @@ may_be_renumbered(
 }
 
 static void
-check_boot(const struct cib_database *of, const struct host_watchdog *all,
-    const struct host_watchdog_verdict *verdict,
-    const struct host_watchdog_verdict *any, struct findings *findings)
+check_device(const struct check_facts *facts, const struct cib_database *of,
+    const struct host_watchdog_verdict *verdict, int64_t lease_ms,
+    const char *other, struct findings *findings)
 {
-	if (verdict->after_boot.text[0] != '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_WATCHDOG_AFTER_BOOT,
-			of->name, "%s: this node will not be promoted",
+	const struct watchdog_traits *device = &verdict->device;
+	unsigned tolerance_s =
+	    check_corosync_times(&facts->corosync).tolerance_s;
+	unsigned reset_s = decide_watchdog_trust_reset_s(device,
+	    decide_watchdog_trust_timeout_s(device, facts->watchdog.goal_s));
+	bool is_lost = verdict->after_boot.text[0] != '\0';
+	const struct finding_rule rules[] = {
+		{ lease_ms != 0, RULE_PASSED,
+		    RULE_TEXT(
+			"the watchdog %s%s%s%s resets this node when its keeper is silent for %u s, before the lease of %.1f s ends",
+			DEVICE_NAME(device), reset_s, (double)lease_ms / 1000),
+		    NULL },
+		{ lease_ms != 0 && device->is_nowayout,
+		    FINDING_WATCHDOG_NOWAYOUT,
+		    RULE_TEXT(
+			"the kernel never stops this watchdog (nowayout): once it was opened, the node is reset if its keeper stops for %u s, even on a standby",
+			reset_s),
+		    NULL },
+		/* Some devices round their timeout to steps of 2 s, which can
+		   remove the margin of one second between the tolerance and the
+		   reset. */
+		{ tolerance_s != 0 && reset_s <= tolerance_s,
+		    FINDING_WATCHDOG_EARLY,
+		    RULE_TEXT(
+			"the watchdog %s can reset this node just before a stall has lasted %u s, because it needs an odd tolerance",
+			device->path, tolerance_s),
+		    FORMATTED("gaussha tolerate %u --apply",
+			tolerance_s < TOLERANCE_MAX_S ? tolerance_s + 1
+						      : tolerance_s - 1) },
+		{ is_lost, FINDING_WATCHDOG_AFTER_BOOT,
+		    RULE_TEXT("%s: this node will not be promoted",
 			verdict->after_boot.text),
-		    "%s", verdict->remedy);
-	else if (may_be_renumbered(of, all))
-		suggest_remedy(
-		    findings_raise(findings, FINDING_WATCHDOG_NUMBER, of->name,
+		    verdict->remedy },
+		{ !is_lost && may_be_renumbered(of, &facts->watchdog),
+		    FINDING_WATCHDOG_NUMBER,
+		    RULE_TEXT(
 			"watchdog_device is %s, and the devices' numbers can change at a boot: it may then be an unsuitable one, and this node would not be promoted",
 			of->watchdog_device),
-		    of, any);
+		    other },
+	};
+
+	RULES_APPLY(rules, of->name, findings);
 }
 
 void
@@ -447,42 +383,52 @@ decide_check_watchdog(const struct check_facts *facts, unsigned which,
 	    &facts->databases[which].watchdog;
 	struct host_watchdog host = facts->watchdog;
 	struct host_watchdog_verdict any, verdict;
+	char text[FORMATTED_MAX];
+	struct why why = { "" };
 
 	decide_host_watchdog(&host, &any);
 	if (names_device(of))
 		host.survey = watchdog->named;
 	decide_host_watchdog(&host, &verdict);
-	if (of->is_soft)
-		check_soft(of, findings);
-	else if (lease_ms != 0 &&
-		 check_corosync_times(&facts->corosync).limit_s == 0)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_LEASE_TOO_SHORT, of->name,
+
+	const char *other = choose_other(of, &any, text);
+	bool is_unfit = !names_device(of) && is_unfit_in_use(&host, &why);
+	const struct finding_rule rules[] = {
+		{ of->is_soft,
+		    of->may_stand_alone ? FINDING_SOFT_LEASE_ALONE
+					: FINDING_SOFT_LEASE,
+		    RULE_TEXT(
+			"lease=soft: nothing stops a primary whose keeper hangs. Until its node is fenced,%s clients may read old data from it",
+			of->may_stand_alone
+			    ? _(" it may acknowledge commits alone (sync_least=0), and")
+			    : ""),
+		    RULE_TEXT(
+			"pcs resource update %s lease=watchdog   # if the nodes have one: gaussha prepare sets it up",
+			of->name) },
+		{ lease_ms != 0 &&
+			check_corosync_times(&facts->corosync).limit_s == 0,
+		    FINDING_LEASE_TOO_SHORT,
+		    RULE_TEXT(
 			"a lease of %.1f s is too short for a watchdog: no node is promoted",
 			(double)lease_ms / 1000),
-		    "gaussha tolerate 2 --apply");
-	else if (watchdog->rejection.text[0] != '\0')
-		suggest_remedy(findings_raise(findings, FINDING_WATCHDOG_UNFIT,
-				   of->name, "%s: this node is not promoted",
-				   watchdog->rejection.text),
-		    of, &any);
-	else if (!names_device(of) && check_in_use(of, &host, findings))
-		return;
-	else if (!is_usable(&verdict))
-		suggest_remedy(
-		    findings_raise(findings, FINDING_NO_WATCHDOG, of->name,
+		    "gaussha tolerate 2 --apply" },
+		{ watchdog->rejection.text[0] != '\0', FINDING_WATCHDOG_UNFIT,
+		    RULE_TEXT("%s: this node is not promoted",
+			watchdog->rejection.text),
+		    other },
+		{ is_unfit, FINDING_WATCHDOG_UNFIT,
+		    RULE_TEXT(
+			"%s, but the running keeper relies on it", why.text),
+		    _("systemctl restart gausshad   # it loads softdog; the database keeps running") },
+		{ !is_usable(&verdict), FINDING_NO_WATCHDOG,
+		    RULE_TEXT(
 			"%s, and lease=soft is not set: this node is not promoted",
 			verdict.rejections.text),
-		    of, &any);
-	else {
-		if (lease_ms != 0)
-			check_device(
-			    of, &host, &verdict.device, lease_ms, findings);
-		check_reserve(of, &host, &verdict.device,
-		    check_corosync_times(&facts->corosync).tolerance_s,
-		    findings);
-		check_boot(of, &facts->watchdog, &verdict, &any, findings);
-	}
+		    other },
+	};
+
+	if (RULES_APPLY_FIRST(rules, of->name, findings) == NULL)
+		check_device(facts, of, &verdict, lease_ms, other, findings);
 }
 
 void
@@ -490,28 +436,25 @@ decide_check_watchdog_of_host(const struct host_watchdog *host,
     const char *subject, struct findings *findings)
 {
 	struct host_watchdog_verdict verdict;
-	const char *identity;
 
 	decide_host_watchdog(host, &verdict);
-	identity = verdict.device.identity;
-	if (!is_usable(&verdict)) {
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_WATCHDOG_ABSENT, subject,
+
+	bool exists = is_usable(&verdict);
+	const struct finding_rule rules[] = {
+		{ !exists, FINDING_WATCHDOG_ABSENT,
+		    RULE_TEXT(
 			"%s: without a watchdog a node is promoted only with lease=soft, and then nothing resets it if its keeper hangs",
 			verdict.rejections.text),
-		    "%s", verdict.remedy);
-		return;
-	}
-	findings_add(findings, SEVERITY_OK, subject,
-	    "there is a watchdog: %s%s%s%s", verdict.device.path,
-	    identity[0] == '\0' ? "" : " (", identity,
-	    identity[0] == '\0' ? "" : ")");
-	if (verdict.rejections.text[0] != '\0')
-		findings_add(findings, SEVERITY_OK, subject, "not used: %s",
-		    verdict.rejections.text);
-	if (verdict.after_boot.text[0] != '\0')
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_WATCHDOG_ABSENT, subject,
-			"%s", verdict.after_boot.text),
-		    "%s", verdict.remedy);
+		    verdict.remedy },
+		{ exists, RULE_PASSED,
+		    RULE_TEXT("there is a watchdog: %s%s%s%s",
+			DEVICE_NAME(&verdict.device)),
+		    NULL },
+		{ exists && verdict.rejections.text[0] != '\0', RULE_PASSED,
+		    RULE_TEXT("not used: %s", verdict.rejections.text), NULL },
+		{ verdict.after_boot.text[0] != '\0', FINDING_WATCHDOG_ABSENT,
+		    verdict.after_boot.text, verdict.remedy },
+	};
+
+	RULES_APPLY(rules, subject, findings);
 }

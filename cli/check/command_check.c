@@ -118,19 +118,6 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
 	findings_print_passed(display, findings);
 }
 
-/*
- * Waits for another node's result. A node with an older GaussHA version is
- * queried again with REMOTE_COMMAND_CHECK, and replies in English.
- */
-static void
-finish_other_node(struct remote_node *node)
-{
-	if (node->sent != NULL && !remote_receive(node) &&
-	    node->state == REMOTE_TOO_OLD)
-		remote_start(node, REMOTE_COMMAND_CHECK, "");
-	(void)remote_finish(node);
-}
-
 /* Checks all nodes.  The others run their checks in parallel with this
  * one's. */
 static void
@@ -152,7 +139,9 @@ check_nodes(bool is_local, struct findings_display *display,
 	for (unsigned i = 0; i < nodes.n; i++) {
 		progress_begin(
 		    "waiting for the check of %s", nodes.others[i].name);
-		finish_other_node(&nodes.others[i]);
+		if (nodes.others[i].sent != NULL)
+			(void)remote_receive(&nodes.others[i]);
+		(void)remote_finish(&nodes.others[i]);
 		progress_end();
 		check_result_add(ret_result, &nodes.others[i]);
 	}

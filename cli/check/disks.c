@@ -24,23 +24,26 @@ is_first_of_its_disk(const struct disk disks[], unsigned which)
 static void
 decide_one(const struct disk *disk, struct findings *findings)
 {
-	if (disk->is_read_only)
-		findings_set_remedy(
-		    findings_raise(findings, FINDING_DISK_READ_ONLY, "disk",
+	const struct finding_rule rules[] = {
+		{ disk->is_read_only, FINDING_DISK_READ_ONLY,
+		    RULE_TEXT(
 			"the disk of %s is read-only: this node does not count towards the majority that a failover needs",
 			disk->path),
-		    "dmesg | tail   # shows why; then: mount -o remount,rw \"$(findmnt -nT %s -o TARGET)\"",
-		    disk->path);
-	else if (disk->used_percent >= NEARLY_FULL_PERCENT)
-		findings_set_remedy(
-		    findings_raise(findings,
-			disk->used_percent >= 100 ? FINDING_DISK_FULL
-						  : FINDING_DISK_NEARLY_FULL,
-			"disk",
+		    RULE_TEXT(
+			"dmesg | tail   # shows why; then: mount -o remount,rw \"$(findmnt -nT %s -o TARGET)\"",
+			disk->path) },
+		{ disk->used_percent >= NEARLY_FULL_PERCENT,
+		    disk->used_percent >= 100 ? FINDING_DISK_FULL
+					      : FINDING_DISK_NEARLY_FULL,
+		    RULE_TEXT(
 			"the disk of %s is %u %% full: Pacemaker and Corosync cannot save their state on a full disk",
 			disk->path, disk->used_percent),
-		    "du -xh \"$(findmnt -nT %s -o TARGET)\" | sort -h | tail   # shows what to remove",
-		    disk->path);
+		    RULE_TEXT(
+			"du -xh \"$(findmnt -nT %s -o TARGET)\" | sort -h | tail   # shows what to remove",
+			disk->path) },
+	};
+
+	RULES_APPLY_FIRST(rules, "disk", findings);
 }
 
 void

@@ -11,20 +11,58 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "lib/shell_words.h"
+#include "lib/text.h"
 
-void
-findings_set_guc_remedy(struct finding *finding, const char *owner,
-    const char *datadir, const char *operation, const char *setting,
-    const char *comment)
+struct finding *
+findings_apply(const struct finding_rule *rules, size_t n, bool is_choice,
+    const char *subject, struct findings *findings)
 {
-	const char *const words[] = { "gs_guc", operation, "-D", datadir, "-c",
-		setting, NULL };
-	const char *sign = comment[0] == '\0' ? "" : "   # ";
-	char command[REMEDY_MAX];
+	struct finding *finding = NULL;
 
-	if (shell_words_as(owner, words, command,
-		sizeof(command) - strlen(sign) - strlen(comment)))
-		findings_set_remedy(finding, "%s%s%s", command, sign, comment);
+	for (const struct finding_rule *rule = rules; rule < rules + n;
+	     rule++) {
+		if (!rule->applies)
+			continue;
+		if (rule->id < FINDING_IDS_COUNT)
+			finding = findings_raise(
+			    findings, rule->id, subject, "%s", rule->sentence);
+		else
+			finding = findings_add(findings, rule->id - RULE_PASSED,
+			    subject, "%s", rule->sentence);
+		if (rule->remedy != NULL)
+			findings_set_remedy(finding, "%s", rule->remedy);
+		if (is_choice)
+			break;
+	}
+	return finding;
+}
+
+const char *
+findings_format(char *ret_text, const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(ret_text, FORMATTED_MAX, format, ap);
+	va_end(ap);
+	return ret_text;
+}
+
+const char *
+findings_command(char *ret_text, const char *user, const char *comment,
+    const char *const words[])
+{
+	if (shell_words_as(user, words, ret_text, REMEDY_MAX) &&
+	    comment[0] != '\0')
+		text_append(ret_text, FORMATTED_MAX, "   # %s", comment);
+	return ret_text;
+}
+
+const char *
+findings_path(char *ret_text, const char *path)
+{
+	shell_words_path(path, ret_text);
+	return ret_text;
 }
 
 static const enum color colors[] = {
@@ -64,6 +102,18 @@ findings_print(const struct findings *findings, FILE *out)
 	for (unsigned i = 0; i < findings->n; i++)
 		print_finding(&findings->list[i], false,
 		    finding_pages_shows_ids(out), out);
+}
+
+bool
+findings_allow(const struct findings *findings, struct why *why)
+{
+	unsigned nfaults = findings_count(findings, SEVERITY_FAULT);
+
+	findings_print(findings, stdout);
+	return nfaults == 0 ||
+	       why_fail(why,
+		   "nothing was done: %u of the above must be solved first",
+		   nfaults);
 }
 
 static bool

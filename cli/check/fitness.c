@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/fitness.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -98,57 +99,41 @@ fitness_parse_release(const char *output)
 	return (major * 1000 + minor) * 1000 + patch;
 }
 
-/* Writes the shell script that tries a program.  After a failure it runs ldd,
- * because the loader names only the first missing library. */
 static void
-write_script(
-    const char *gausshome, const char *program, char *ret_script, size_t size)
+describe(struct run *tool, struct trial_start *trial)
 {
-	char home[1024];
-	int n;
-
-	(void)shell_words_quote(gausshome, home, sizeof(home));
-	if (gausshome[0] == '\0')
-		n = snprintf(ret_script, size, "p=$(command -v %s)", program);
-	else
-		n = snprintf(ret_script, size,
-		    "export GAUSSHOME=%s; export LD_LIBRARY_PATH=\"$GAUSSHOME/lib\"; p=\"$GAUSSHOME/bin/%s\"",
-		    home, program);
-	snprintf(ret_script + n, size - (size_t)n,
-	    "; test -e \"$p\" || exit %d; \"$p\" --version && exit; "
-	    "ldd \"$p\" 2>/dev/null | grep 'not found'; exit 1",
-	    STATUS_ABSENT);
-}
-
-static void
-describe(const struct run *tool, struct trial_start *trial)
-{
-	size_t end = strlen(tool->output), begin;
+	const char *last = strrchr(g_strchomp(tool->output), '\n');
 
 	trial->is_absent = tool->exit_status == STATUS_ABSENT;
-	while (end > 0 && tool->output[end - 1] == '\n')
-		end--;
-	for (begin = end; begin > 0 && tool->output[begin - 1] != '\n';)
-		begin--;
 	if (tool->timed_out)
 		why_set(&trial->why, "it did not print its version in %d s",
 		    START_MS / 1000);
-	else if (end > 0)
-		why_set(&trial->why, "%.*s", (int)(end - begin),
-		    tool->output + begin);
+	else if (tool->output[0] != '\0')
+		why_set(
+		    &trial->why, "%s", last != NULL ? last + 1 : tool->output);
 	else
 		why_set(&trial->why, "it fails without a message");
 }
 
+/* After a failure the script runs ldd, because the loader names only the first
+ * missing library. */
 static bool
 try_program(const char *owner, const char *gausshome, const char *program,
     struct run *ret_tool)
 {
-	char script[2048];
+	g_autofree char *home = g_shell_quote(gausshome);
+	g_autofree char *find =
+	    gausshome[0] == '\0'
+		? g_strdup_printf("p=$(command -v %s)", program)
+		: g_strdup_printf(
+		      "export GAUSSHOME=%s; export LD_LIBRARY_PATH=\"$GAUSSHOME/lib\"; p=\"$GAUSSHOME/bin/%s\"",
+		      home, program);
+	g_autofree char *script = g_strdup_printf(
+	    "%s; test -e \"$p\" || exit %d; \"$p\" --version && exit; ldd \"$p\" 2>/dev/null | grep 'not found'; exit 1",
+	    find, STATUS_ABSENT);
 	const char *const argv[] = { "su", "-", owner, "-c", script, NULL };
 	bool starts;
 
-	write_script(gausshome, program, script, sizeof(script));
 	*ret_tool = (struct run){ .argv = argv,
 		.deadline = moment_after(moment_now(), START_MS) };
 	starts = run(ret_tool, NULL);
@@ -175,7 +160,7 @@ fitness_try_start(
 	static struct run tool;
 
 	memset(ret_trial, 0, sizeof(*ret_trial));
-	for (size_t i = 0; i < sizeof(programs) / sizeof(programs[0]); i++) {
+	for (size_t i = 0; i < G_N_ELEMENTS(programs); i++) {
 		if (try_program(owner, gausshome, programs[i], &tool)) {
 			if (ret_trial->release == 0)
 				ret_trial->release =
@@ -194,48 +179,26 @@ fitness_try_start(
 	return ret_trial->program == NULL;
 }
 
-#define NUMBER_MAX 1000000
-
-/* Reads one number of "0.10.8", and skips the dot behind it. */
-static unsigned
-parse_number(const char **text)
-{
-	unsigned number = 0;
-
-	for (; **text >= '0' && **text <= '9'; (*text)++)
-		if (number < NUMBER_MAX)
-			number = number * 10 + (unsigned)(**text - '0');
-	*text += **text == '.';
-	return number;
-}
-
-static bool
-is_before(const char *version, const char *least)
-{
-	while (*least != '\0') {
-		unsigned found = parse_number(&version);
-		unsigned needed = parse_number(&least);
-
-		if (found != needed)
-			return found < needed;
-	}
-	return false;
-}
-
 static void
 check_version(const struct check_version *found, const char *name,
     const char *least, struct findings *findings)
 {
-	if (!found->is_there)
-		return;
-	if (strchr(found->version, '.') == NULL)
-		findings_raise(findings, FINDING_VERSION_UNKNOWN, "packages",
-		    "%s did not print its version: GaussHA needs %s or later",
-		    name, least);
-	else if (is_before(found->version, least))
-		findings_raise(findings, FINDING_PACEMAKER_TOO_OLD, "packages",
-		    "%s %s does not know the role Promoted: upgrade it to %s or later on every node; doc/platforms.md lists the systems that have it",
-		    name, found->version, least);
+	const struct finding_rule rules[] = {
+		{ strchr(found->version, '.') == NULL, FINDING_VERSION_UNKNOWN,
+		    RULE_TEXT(
+			"%s did not print its version: GaussHA needs %s or later",
+			name, least),
+		    NULL },
+		{ strverscmp(found->version, least) < 0,
+		    FINDING_PACEMAKER_TOO_OLD,
+		    RULE_TEXT(
+			"%s %s does not know the role Promoted: upgrade it to %s or later on every node; doc/platforms.md lists the systems that have it",
+			name, found->version, least),
+		    NULL },
+	};
+
+	if (found->is_there)
+		RULES_APPLY_FIRST(rules, "packages", findings);
 }
 
 void
@@ -258,56 +221,49 @@ decide_fitness_release(
 		    TRIAL_RELEASE_PARTS(RELEASE_LEAST));
 }
 
-static void
-report_missing(const struct trial_start *trial, const char *program,
-    bool is_debian, struct findings *findings)
-{
-	char names[TRIAL_LIBRARIES_MAX * (TRIAL_LIBRARY_MAX + 2)] = "";
-	char provides[TRIAL_LIBRARIES_MAX * (TRIAL_LIBRARY_MAX + 16)] = "";
-	size_t n = 0, m = 0;
-	struct finding *finding;
-
-	for (unsigned i = 0; i < trial->nmissing; i++) {
-		n += (size_t)snprintf(names + n, sizeof(names) - n, "%s%s",
-		    i > 0 ? ", " : "", trial->missing[i]);
-		m += (size_t)snprintf(provides + m, sizeof(provides) - m,
-		    " '%s()(64bit)'", trial->missing[i]);
-	}
-	finding = findings_add(findings, SEVERITY_FAULT, "database",
-	    "%s does not start, because openGauss needs %s: install what is missing; if this system has no such package, use the archive that doc/install.md names for it",
-	    program, names);
-	if (is_debian)
-		findings_set_remedy(
-		    finding, "apt-file search %s", trial->missing[0]);
-	else
-		findings_set_remedy(finding, "dnf install%s", provides);
-}
-
 void
 decide_fitness_start(
     const struct trial_start *trial, bool is_debian, struct findings *findings)
 {
-	char program[sizeof(trial->gausshome) + 64];
+	g_autoptr(GString) names = g_string_new("");
+	g_autoptr(GString) install = g_string_new("dnf install");
 
 	if (trial->program == NULL)
 		return;
-	if (trial->gausshome[0] != '\0')
-		snprintf(program, sizeof(program), "%s/bin/%s",
-		    trial->gausshome, trial->program);
-	else
-		snprintf(program, sizeof(program),
-		    _("%s in the owner's login shell"), trial->program);
-	if (trial->is_absent)
-		findings_add(findings, SEVERITY_FAULT, "database",
-		    "there is no %s, or the owner cannot reach it: if openGauss is elsewhere, type GAUSSHOME=DIRECTORY before this command",
-		    program);
-	else if (trial->version[0] != '\0')
-		findings_add(findings, SEVERITY_FAULT, "database",
-		    "%s does not start, because this system's libraries lack %s: use the archive that doc/install.md names for this system",
-		    program, trial->version);
-	else if (trial->nmissing > 0)
-		report_missing(trial, program, is_debian, findings);
-	else
-		findings_add(findings, SEVERITY_FAULT, "database",
-		    "%s does not start: %s", program, trial->why.text);
+	for (unsigned i = 0; i < trial->nmissing; i++) {
+		g_string_append_printf(
+		    names, "%s%s", i > 0 ? ", " : "", trial->missing[i]);
+		g_string_append_printf(
+		    install, " '%s()(64bit)'", trial->missing[i]);
+	}
+
+	const char *program =
+	    trial->gausshome[0] != '\0'
+		? FORMATTED("%s/bin/%s", trial->gausshome, trial->program)
+		: RULE_TEXT("%s in the owner's login shell", trial->program);
+	const struct finding_rule rules[] = {
+		{ trial->is_absent, RULE_FAULT,
+		    RULE_TEXT(
+			"there is no %s, or the owner cannot reach it: if openGauss is elsewhere, type GAUSSHOME=DIRECTORY before this command",
+			program),
+		    NULL },
+		{ trial->version[0] != '\0', RULE_FAULT,
+		    RULE_TEXT(
+			"%s does not start, because this system's libraries lack %s: use the archive that doc/install.md names for this system",
+			program, trial->version),
+		    NULL },
+		{ trial->nmissing > 0, RULE_FAULT,
+		    RULE_TEXT(
+			"%s does not start, because openGauss needs %s: install what is missing; if this system has no such package, use the archive that doc/install.md names for it",
+			program, names->str),
+		    is_debian
+			? FORMATTED("apt-file search %s", trial->missing[0])
+			: install->str },
+		{ true, RULE_FAULT,
+		    RULE_TEXT(
+			"%s does not start: %s", program, trial->why.text),
+		    NULL },
+	};
+
+	RULES_APPLY_FIRST(rules, "database", findings);
 }

@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * logind.h - does systemd remove a user's semaphores at logout?  Queries
- * systemd-logind and, if it does not answer, reads logind.conf and its drop-ins
- * as systemd does.
+ * systemd-logind and, if it does not answer, has systemd list logind.conf and
+ * its drop-ins.
  */
 #ifndef CLI_CHECK_LOGIND_H
 #define CLI_CHECK_LOGIND_H
 
 #include "cli/check/check_host.h"
 #include "cli/check/findings.h"
+
+#define LOGIND_KEEP_IPC                                                        \
+	"mkdir -p /etc/systemd/logind.conf.d && printf '[Login]\\nRemoveIPC=no\\n' >/etc/systemd/logind.conf.d/gaussha.conf && systemctl restart systemd-logind"
 
 /* Sets *removes if the text contains a valid RemoveIPC, and otherwise leaves it
  * unchanged. */
@@ -32,8 +35,8 @@ enum known logind_removes_ipc(void);
 
 /* Reports that systemd could remove the semaphores of a running database.
  * removes: the value of RemoveIPC in logind.conf, which does not affect system
- * users.  Returns NULL if the database is safe. */
-struct finding *decide_ipc(
+ * users.   */
+void decide_ipc(
     enum known removes, unsigned owner_uid, struct findings *findings);
 
 #endif

@@ -2,6 +2,7 @@
 #include "cli/setup/adopt_observe.h"
 
 #include <dirent.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -52,32 +53,16 @@ decide_server(const struct adopt_server *servers, unsigned n, const char *owner,
 
 #define ENVIRONMENT_MAX 65536
 
-static bool
-read_link(pid_t pid, const char *what, char ret_path[PATH_MAX])
-{
-	char link[64];
-	ssize_t n;
-
-	snprintf(link, sizeof(link), "/proc/%d/%s", (int)pid, what);
-	n = readlink(link, ret_path, PATH_MAX - 1);
-	if (n <= 0)
-		return false;
-	ret_path[n] = '\0';
-	return ret_path[0] == '/';
-}
-
 /* Reads GAUSSHOME from the environment of the process. */
 static void
 read_gausshome(pid_t pid, char ret_gausshome[PATH_MAX])
 {
 	static const char name[] = "GAUSSHOME=";
 	static char text[ENVIRONMENT_MAX];
-	char directory[32];
-	ssize_t n;
+	ssize_t n = small_file_read(
+	    FORMATTED("/proc/%d", (int)pid), "environ", text, sizeof(text));
 
 	ret_gausshome[0] = '\0';
-	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
-	n = small_file_read(directory, "environ", text, sizeof(text));
 	for (const char *at = text; n > 0 && at < text + n;
 	     at += strlen(at) + 1)
 		if (strncmp(at, name, strlen(name)) == 0 &&
@@ -103,15 +88,17 @@ static bool
 is_server(pid_t pid, struct adopt_server *ret_server)
 {
 	const char *own_home = getenv("GAUSSHOME");
+	g_autofree char *cwd =
+	    g_file_read_link(FORMATTED("/proc/%d/cwd", (int)pid), NULL);
 	static struct instance owner;
 	struct pid_file file;
 
-	if (!read_link(pid, "cwd", ret_server->datadir) ||
-	    !owner_find(ret_server->datadir, &owner) ||
+	if (cwd == NULL || cwd[0] != '/' || !owner_find(cwd, &owner) ||
 	    !server_pid_file_read(&owner, &file) || file.pid != pid ||
 	    !owner_file_exists(&owner, "gaussdb.state"))
 		return false;
 	ret_server->pid = pid;
+	TEXT_COPY(ret_server->datadir, cwd);
 	name_owner(owner.uid, ret_server->owner);
 	/*
 	 * If postmaster.pid is stale, its pid may belong to another user's
@@ -126,18 +113,10 @@ is_server(pid_t pid, struct adopt_server *ret_server)
 	return true;
 }
 
-static bool
-runs_in(const struct adopt_server *server, const char *datadir)
-{
-	char resolved[PATH_MAX];
-
-	return realpath(datadir, resolved) != NULL &&
-	       strcmp(resolved, server->datadir) == 0;
-}
-
 unsigned
 adopt_server_find(const char *datadir, struct adopt_server *ret_servers)
 {
+	g_autofree char *wanted = realpath(datadir, NULL);
 	DIR *proc = opendir("/proc");
 	const struct dirent *entry;
 	unsigned n = 0;
@@ -148,34 +127,12 @@ adopt_server_find(const char *datadir, struct adopt_server *ret_servers)
 		long pid = strtol(entry->d_name, NULL, 10);
 
 		if (pid > 0 && is_server((pid_t)pid, &ret_servers[n]) &&
-		    (datadir[0] == '\0' || runs_in(&ret_servers[n], datadir)))
+		    (datadir[0] == '\0' ||
+			g_strcmp0(wanted, ret_servers[n].datadir) == 0))
 			n++;
 	}
 	closedir(proc);
 	return n;
-}
-
-static void
-list_datadirs(const struct adopt_server *servers, unsigned n, struct why *why)
-{
-	char text[WHY_MAX] = "";
-
-	for (unsigned i = 0; i < n; i++)
-		TEXT_APPEND(text, _("%s%s of %s"), i == 0 ? "" : ", ",
-		    servers[i].datadir, servers[i].owner);
-	why_set(why, "%.400s", text);
-}
-
-static const struct adopt_server *
-find_usual(const struct adopt_server *servers, unsigned n)
-{
-	static struct plan_host local;
-	struct adopt_server stranger;
-	char owner[ACCOUNT_NAME_MAX];
-
-	plan_host_observe("", &local);
-	host_usual_owner(local.gausshome, owner);
-	return decide_server(servers, n, owner, &stranger);
 }
 
 bool
@@ -184,9 +141,14 @@ adopt_server_choose(
 {
 	static struct adopt_server servers[ADOPT_SERVERS_MAX];
 	unsigned n = adopt_server_find(datadir, servers);
-	const struct adopt_server *chosen =
-	    datadir[0] == '\0' ? find_usual(servers, n) : servers;
+	const struct adopt_server *chosen = servers;
+	struct adopt_server stranger;
+	char owner[ACCOUNT_NAME_MAX], list[WHY_MAX] = "";
 
+	if (datadir[0] == '\0') {
+		host_find_usual_owner("", owner);
+		chosen = decide_server(servers, n, owner, &stranger);
+	}
 	if (n > 0 && chosen != NULL) {
 		*ret_server = *chosen;
 		return true;
@@ -195,7 +157,10 @@ adopt_server_choose(
 	if (n == 0)
 		return why_fail(why,
 		    "no openGauss server runs here: run gaussha adopt on the primary's node");
-	list_datadirs(servers, n, why);
+	for (unsigned i = 0; i < n; i++)
+		TEXT_APPEND(list, _("%s%s of %s"), i == 0 ? "" : ", ",
+		    servers[i].datadir, servers[i].owner);
+	why_set(why, "%.400s", list);
 	why_prefix(why,
 	    datadir[0] == '\0'
 		? _("type the data directory of the database; these are in use")
@@ -203,8 +168,6 @@ adopt_server_choose(
 	    datadir);
 	return false;
 }
-
-#define CRONTAB_MAX 65536
 
 /*
  * Known tools, with the commands that stop each of them but keep the database
@@ -234,30 +197,12 @@ static const struct {
 	{ "repmgrd", { "repmgr", "systemctl disable --now repmgrd" } },
 };
 
-static const char *const starters[] = { "om_monitor", "gs_om", "gs_ctl",
-	"gaussdb", "mogdb", "cm_ctl" };
-
-static bool
-starts_database(const char *line, size_t n)
-{
-	for (size_t i = 0; i < sizeof(starters) / sizeof(starters[0]); i++)
-		if (memmem(line, n, starters[i], strlen(starters[i])) != NULL)
-			return true;
-	return false;
-}
-
 bool
 adopt_managers_is_in_crontab(const char *text)
 {
-	while (*text != '\0') {
-		size_t n = strcspn(text, "\n");
-		size_t blanks = strspn(text, " \t");
-
-		if (text[blanks] != '#' && starts_database(text, n))
-			return true;
-		text += n + (text[n] == '\n');
-	}
-	return false;
+	return host_matches(
+	    "^(?![ \t]*#).*(om_monitor|gs_om|gs_ctl|gaussdb|mogdb|cm_ctl)",
+	    text);
 }
 
 /* Returns true if the owner's crontab starts the database or its manager.  The
@@ -265,17 +210,10 @@ adopt_managers_is_in_crontab(const char *text)
 static bool
 has_crontab(const char *owner)
 {
-	static const char *const directories[] = { "/var/spool/cron",
-		"/var/spool/cron/crontabs" };
-	static char text[CRONTAB_MAX];
-
-	for (size_t i = 0; i < sizeof(directories) / sizeof(directories[0]);
-	     i++)
-		if (small_file_read(directories[i], owner, text, sizeof(text)) >
-			0 &&
-		    adopt_managers_is_in_crontab(text))
-			return true;
-	return false;
+	return adopt_managers_is_in_crontab(
+		   host_read_file("/var/spool/cron", owner)) ||
+	       adopt_managers_is_in_crontab(
+		   host_read_file("/var/spool/cron/crontabs", owner));
 }
 
 unsigned
@@ -284,8 +222,7 @@ adopt_managers_find(
 {
 	unsigned n = 0;
 
-	for (size_t i = 0;
-	     i < sizeof(known_managers) / sizeof(known_managers[0]); i++)
+	for (size_t i = 0; i < G_N_ELEMENTS(known_managers); i++)
 		if (proc_daemon_runs(known_managers[i].process, owner))
 			ret_managers[n++] = known_managers[i].manager;
 	if (n == 0 && has_crontab(owner))
@@ -297,45 +234,18 @@ adopt_managers_find(
 }
 
 #define ANSWER_MS 5000
-#define GROUP     "gaussha"
 
-/* Finds the members of the keepers' group in the output of corosync-cpgtool.
- * It prints the group's name on a line of its own, and its members indented
- * below. */
-static const char *
-members_of(const char *text, size_t *ret_n)
-{
-	const char *line = text, *begin = NULL;
-
-	while (*line != '\0') {
-		size_t n = strcspn(line, "\n");
-		bool is_member = line[0] == '\t' || line[0] == ' ';
-
-		if (begin != NULL && !is_member)
-			break;
-		if (n == strlen(GROUP) && strncmp(line, GROUP, n) == 0)
-			begin = line + n;
-		line += n + (line[n] == '\n');
-	}
-	*ret_n = begin == NULL ? 0 : (size_t)(line - begin);
-	return begin;
-}
-
+/* corosync-cpgtool prints the group's name on a line of its own, and its
+ * members indented below. */
 bool
 adopt_observe_has_keeper(const char *cpgtool, const char *address)
 {
-	size_t n, length = strlen(address);
-	const char *members = members_of(cpgtool, &n);
+	g_autofree char *members =
+	    host_match("^gaussha((?:\n[ \t].*)*)$", cpgtool);
 
-	for (const char *at = members; at != NULL; at++) {
-		at = memmem(at, n - (size_t)(at - members), address, length);
-		if (at == NULL)
-			return false;
-		if (strchr("( ", at[-1]) != NULL &&
-		    strchr(" )", at[length]) != NULL)
-			return true;
-	}
-	return false;
+	return members != NULL &&
+	       host_matches(
+		   FORMATTED("[( ]\\Q%s\\E([ )]|\\z)", address), members);
 }
 
 static void
@@ -410,15 +320,6 @@ run_tool(const char *const argv[], struct run *tool, struct why *why)
 	return !tool->timed_out;
 }
 
-static bool
-has_instance(const struct adopt_facts *facts, const char *name)
-{
-	for (unsigned i = 0; i < facts->nnodes; i++)
-		if (strcmp(facts->nodes[i].name, name) == 0)
-			return true;
-	return false;
-}
-
 /*
  * Marks the nodes in "list" as online, and adds those without an instance of
  * the database to facts->others. "list" is the output of crm_node -p: names
@@ -430,20 +331,17 @@ note_online_nodes(struct adopt_facts *facts, const char *list)
 	char name[NODE_CONF_NAME_MAX];
 
 	while (items_next(&list, name)) {
+		bool has_instance = false;
+
 		for (unsigned i = 0; i < facts->nnodes; i++)
-			facts->nodes[i].is_online |=
-			    strcmp(facts->nodes[i].name, name) == 0;
-		if (!has_instance(facts, name) &&
-		    facts->nothers < SETTINGS_NODES_MAX)
-			snprintf(facts->others[facts->nothers++],
-			    sizeof(facts->others[0]), "%s", name);
+			if (strcmp(facts->nodes[i].name, name) == 0)
+				facts->nodes[i].is_online = has_instance = true;
+		if (!has_instance && facts->nothers < SETTINGS_NODES_MAX)
+			strcpy(facts->others[facts->nothers++], name);
 	}
 }
 
 #define AGENT_MS 15000
-
-/* The prefix of the error message in a resource agent's output. */
-static const char reason_prefix[] = "ocf-exit-reason:";
 
 /* Has the resource agent validate the address. */
 static void
@@ -452,31 +350,24 @@ examine_vip(const char *vip, struct why *ret_error)
 	static const char *const argv[] = { VIP_PROGRAM, "validate-all", NULL };
 	static struct run agent;
 	size_t n = strcspn(vip, "/");
-	char ip[128], netmask[64];
+	const char *ip = FORMATTED("OCF_RESKEY_ip=%.*s", (int)n, vip);
 	/* With OCF_CHECK_LEVEL=20 the agent also probes the network for the
 	 * address. */
 	const char *const env[] = { "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
 		"OCF_ROOT=/usr/lib/ocf", "OCF_RESOURCE_INSTANCE=vip",
-		"OCF_CHECK_LEVEL=20", ip, vip[n] == '/' ? netmask : NULL,
+		"OCF_CHECK_LEVEL=20", ip,
+		vip[n] == '/'
+		    ? FORMATTED("OCF_RESKEY_cidr_netmask=%s", vip + n + 1)
+		    : NULL,
 		NULL };
-	const char *message;
-	struct why why;
+	g_autofree char *message = NULL;
 
-	ret_error->text[0] = '\0';
-	snprintf(ip, sizeof(ip), "OCF_RESKEY_ip=%.*s", (int)n, vip);
-	snprintf(netmask, sizeof(netmask), "OCF_RESKEY_cidr_netmask=%s",
-	    vip[n] == '/' ? vip + n + 1 : "");
-	memset(&agent, 0, sizeof(agent));
-	agent.argv = argv;
-	agent.env = env;
-	agent.deadline = moment_after(moment_now(), AGENT_MS);
-	if (run(&agent, &why))
-		return;
-	message = strstr(agent.output, reason_prefix);
-	if (message == NULL)
-		return;
-	message += strlen(reason_prefix);
-	why_set(ret_error, "%.*s", (int)strcspn(message, "\n"), message);
+	agent = (struct run){ .argv = argv,
+		.env = env,
+		.deadline = moment_after(moment_now(), AGENT_MS) };
+	if (!run(&agent, NULL))
+		message = host_match("ocf-exit-reason:(.*)", agent.output);
+	why_set(ret_error, "%s", message != NULL ? message : "");
 }
 
 static const char *
@@ -491,15 +382,6 @@ owner_of(const struct plan_host *local, const struct adopt_facts *facts,
 	return plan_host_find_node(local, address);
 }
 
-static bool
-is_resource(const struct cib *cib, const char *address)
-{
-	for (unsigned i = 0; i < cib->nvips; i++)
-		if (items_same(cib->vips[i].ip, address))
-			return true;
-	return false;
-}
-
 void
 adopt_observe_vips(const char *vips, struct adopt_facts *facts)
 {
@@ -507,21 +389,17 @@ adopt_observe_vips(const char *vips, struct adopt_facts *facts)
 	static struct plan_host local;
 	char vip[NODE_CONF_NAME_MAX];
 
-	memset(&local, 0, sizeof(local));
 	plan_host_read_cluster(&local);
 	while (error->text[0] == '\0' && items_next(&vips, vip)) {
-		char address[NODE_CONF_NAME_MAX];
-		const char *owner;
+		const char *owner = owner_of(&local, facts, VIP_ADDRESS(vip));
 
-		snprintf(address, sizeof(address), "%.*s",
-		    (int)strcspn(vip, "/"), vip);
-		owner = owner_of(&local, facts, address);
 		if (owner != NULL)
 			why_set(error,
 			    "%s is the own address of %s: clients need one that is free",
 			    vip, owner);
 		else if (vip_address_error(vip)[0] == '\0' &&
-			 !is_resource(&facts->cluster.cib, address))
+			 decide_resources_find_address(
+			     &facts->cluster.cib, vip) == NULL)
 			examine_vip(vip, error);
 	}
 }

@@ -4,6 +4,7 @@
 #include <elf.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
@@ -36,7 +37,7 @@ archive_kind(const char *bytes, size_t n)
 		{ "\x28\xb5\x2f\xfd", "--zstd" },
 	};
 
-	for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
+	for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
 		size_t length = strlen(kinds[i].begin);
 
 		if (n >= length && memcmp(bytes, kinds[i].begin, length) == 0)
@@ -44,8 +45,6 @@ archive_kind(const char *bytes, size_t n)
 	}
 	return "";
 }
-
-#define BLANKS " \t"
 
 /*
  * The suffix of the nested archive with the server. The other components, OM
@@ -60,21 +59,12 @@ archive_kind(const char *bytes, size_t n)
 #define LITE_END   ".bin"
 
 static bool
-ends_with(const char *text, const char *end)
-{
-	size_t n = strlen(text), m = strlen(end);
-
-	return n >= m && strcmp(text + n - m, end) == 0;
-}
-
-static bool
 is_lite(const char *name)
 {
-	const char *slash = strrchr(name, '/');
+	g_autofree char *base = g_path_get_basename(name);
 
-	return strncmp(slash != NULL ? slash + 1 : name, LITE_BEGIN,
-		   strlen(LITE_BEGIN)) == 0 &&
-	       ends_with(name, LITE_END);
+	return g_str_has_prefix(base, LITE_BEGIN) &&
+	       g_str_has_suffix(name, LITE_END);
 }
 
 static void
@@ -87,44 +77,33 @@ add_member(const char *name, struct archive_listing *listing)
 		listing->has_dot = path != name;
 	}
 	listing->has_scripts |= strcmp(name, ARCHIVE_SCRIPTS) == 0 ||
-				ends_with(name, "/" ARCHIVE_SCRIPTS);
+				g_str_has_suffix(name, "/" ARCHIVE_SCRIPTS);
 	/*
 	 * Skip a name that begins with "-", because tar would parse it as an
 	 * option.
 	 */
 	if (listing->inner[0] != '\0' || name[0] == '-' ||
-	    (!ends_with(name, INNER_END) && !is_lite(name)))
+	    (!g_str_has_suffix(name, INNER_END) && !is_lite(name)))
 		return;
 	strcpy(listing->inner, name);
 	listing->inner_is_gzip = is_lite(name);
 }
 
-/*
- * Parses a line of tar -tv, which has the mode, owner, size, date, time and
- * name.
- */
-static void
-read_line(const char *line, struct archive_listing *listing)
-{
-	char name[ARCHIVE_MEMBER_MAX];
-	uint64_t bytes;
-
-	if (sscanf(line, "%*s %*s %" SCNu64 " %*s %*s %255[^\n]", &bytes,
-		name) != 2)
-		return;
-	listing->bytes += bytes;
-	add_member(name, listing);
-}
-
+/* A line of tar -tv has the mode, owner, size, date, time and name. */
 void
 archive_listing_read(const char *text, struct archive_listing *ret_listing)
 {
+	g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+	char name[ARCHIVE_MEMBER_MAX];
+	uint64_t bytes;
+
 	memset(ret_listing, 0, sizeof(*ret_listing));
-	while (*text != '\0') {
-		read_line(text, ret_listing);
-		text += strcspn(text, "\n");
-		text += *text == '\n';
-	}
+	for (char **line = lines; *line != NULL; line++)
+		if (sscanf(*line, "%*s %*s %" SCNu64 " %*s %*s %255[^\n]",
+			&bytes, name) == 2) {
+			ret_listing->bytes += bytes;
+			add_member(name, ret_listing);
+		}
 }
 
 /* The <elf.h> of RHEL 8 lacks this constant. */
@@ -196,20 +175,19 @@ run_on_archive(int fd, const struct archive *archive, const char *script,
 	static const char *const environment[] = {
 		"PATH=/usr/local/bin:/usr/bin:/bin", "LC_ALL=C", NULL
 	};
-	struct run tool = { 0 };
+	struct run tool = { .argv = argv,
+		.env = environment,
+		.directory = "/",
+		.input_fd = fd,
+		.deadline = moment_after(moment_now(), READ_MS),
+		.buffer = ret_text,
+		.buffer_size = size };
 	struct account nobody;
 
 	if (!account_find_named(NOBODY, &nobody))
 		nobody.uid = nobody.gid = NOBODY_ID;
-	tool.argv = argv;
-	tool.env = environment;
 	tool.uid = nobody.uid;
 	tool.gid = nobody.gid;
-	tool.directory = "/";
-	tool.input_fd = fd;
-	tool.deadline = moment_after(moment_now(), READ_MS);
-	tool.buffer = ret_text;
-	tool.buffer_size = size;
 	if (lseek(fd, 0, SEEK_SET) != 0 || !run(&tool, NULL) ||
 	    tool.noutput >= size - 1)
 		return -1;
@@ -405,8 +383,7 @@ protect_content(int fd, const char *path, struct why *why)
 		    path);
 		return -1;
 	}
-	for (size_t i = 0; copy < 0 && i < sizeof(places) / sizeof(places[0]);
-	     i++)
+	for (size_t i = 0; copy < 0 && i < G_N_ELEMENTS(places); i++)
 		copy = copy_into(places[i], fd, st.st_size);
 	if (copy < 0 && st.st_uid == 0 && (st.st_mode & S_IWGRP) == 0)
 		copy = open_again(fd);

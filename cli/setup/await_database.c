@@ -26,20 +26,6 @@ is_writable(const struct status_database *database, struct why *why)
 	    reason[0] != '\0' ? reason : _("this node is not the primary yet"));
 }
 
-static void
-explain_copy(const struct status_node *node, const char *name,
-    struct awaited_state *state)
-{
-	int percent = (int)node->percent;
-
-	why_set(&state->missing, "%s is being copied from the primary", name);
-	if (percent <= 0)
-		return;
-	state->percent = percent;
-	why_set(&state->missing, "%s is being copied from the primary, %d%%",
-	    name, percent);
-}
-
 bool
 await_is_healthy(const struct status_node *node, struct awaited_state *state)
 {
@@ -50,8 +36,12 @@ await_is_healthy(const struct status_node *node, struct awaited_state *state)
 	if (!status_lookup_is_online(node))
 		why_set(
 		    why, "the keeper (gausshad) of %s does not answer", name);
-	else if (node->building)
-		explain_copy(node, name, state);
+	else if (node->building && node->percent > 0) {
+		state->percent = (int)node->percent;
+		why_set(why, "%s is being copied from the primary, %d%%", name,
+		    state->percent);
+	} else if (node->building)
+		why_set(why, "%s is being copied from the primary", name);
 	else if (!node->running) {
 		why_set(why, "the database does not run on %s yet", name);
 		TEXT_COPY(state->stopped, name);
@@ -148,16 +138,6 @@ poll_state(const char *name, await_reader *reader, const void *context,
 	keeper_status_free(&status);
 }
 
-static void
-print_progress(const char *text)
-{
-	static char line[WHY_MAX + 8];
-
-	snprintf(line, sizeof(line), "#   %s", text);
-	output_line(stdout, line);
-	(void)fflush(stdout);
-}
-
 struct database_wait {
 	const char *name;
 	await_reader *reader;
@@ -194,8 +174,10 @@ poll_database(void *context, struct why *why)
 	 * progress line.
 	 */
 	if (strcmp(wait->printed.text, why->text) != 0 &&
-	    (!progress_is_live() || now->needs_repair))
-		print_progress(why->text);
+	    (!progress_is_live() || now->needs_repair)) {
+		output_line_format(stdout, "#   %s", why->text);
+		(void)fflush(stdout);
+	}
 	wait->printed = *why;
 	return (struct driver_step){ .verdict = DRIVER_WAIT,
 		.timeout_ms = wait->ms,

@@ -41,28 +41,10 @@ cluster_steps_totem(unsigned tolerance_s, struct plan *plan)
 void
 cluster_steps_tolerate(unsigned tolerance_s, struct plan *plan)
 {
-	if (plan->nsteps > 0 &&
-	    plan_step_last(plan)->await == PLAN_AWAIT_NOTHING)
-		plan_step_last(plan)->await = PLAN_AWAIT_PRIMARY;
-	plan_step_begin(plan, "gaussha tolerate %u --apply --yes", tolerance_s);
-	plan_step_last(plan)->why = _(
+	plan_await_primary(plan);
+	plan_step_begin(plan, "gaussha tolerate %u --apply --yes", tolerance_s)
+	    ->why = _(
 	    "Fit the cluster's timeouts, wal_sender_timeout and wal_receiver_timeout to the tolerance");
-}
-
-/* pcs assigns the "link" options to the links in the order in which they are
- * given. */
-static void
-add_links(unsigned nlinks, unsigned tolerance_s, struct plan *plan)
-{
-	struct tolerance_timers timers = tolerance_timers(tolerance_s);
-
-	plan_step_add(plan, "transport knet link_mode=active");
-	for (unsigned i = 0; i < nlinks; i++) {
-		plan_step_add(plan,
-		    "link ping_interval=%u ping_timeout=%u pong_count=%u",
-		    timers.ping_interval_ms, timers.ping_timeout_ms,
-		    timers.pong_count);
-	}
 }
 
 void
@@ -81,13 +63,21 @@ cluster_steps_set_up(const char *cluster, const struct cluster_node *nodes,
     unsigned nnodes, unsigned tolerance_s, const char *origin,
     struct plan *plan)
 {
+	struct tolerance_timers timers = tolerance_timers(tolerance_s);
+
 	plan_step_begin(plan, "pcs cluster setup %s", cluster);
 	for (unsigned i = 0; i < nnodes; i++) {
 		plan_step_arg(plan, "%s", nodes[i].name);
 		for (unsigned a = 0; a < nodes[i].naddresses; a++)
 			plan_step_arg(plan, "addr=%s", nodes[i].addresses[a]);
 	}
-	add_links(nodes[0].naddresses, tolerance_s, plan);
+	plan_step_add(plan, "transport knet link_mode=active");
+	/* pcs assigns these options to the links in their order. */
+	for (unsigned i = 0; i < nodes[0].naddresses; i++)
+		plan_step_add(plan,
+		    "link ping_interval=%u ping_timeout=%u pong_count=%u",
+		    timers.ping_interval_ms, timers.ping_timeout_ms,
+		    timers.pong_count);
 	cluster_steps_totem(tolerance_s, plan);
 	plan->tolerance_s = tolerance_s;
 	snprintf(plan->cluster_comment, sizeof(plan->cluster_comment),
@@ -120,8 +110,7 @@ cluster_steps_remove(const char *node, bool is_off, struct plan *plan)
 void
 cluster_steps_spread(struct plan *plan)
 {
-	plan_step_begin(plan, "pcs cluster sync corosync");
-	plan_step_last(plan)->why =
+	plan_step_begin(plan, "pcs cluster sync corosync")->why =
 	    _("Finish an interrupted removal on all remaining nodes");
 	plan_step_begin(plan, "pcs cluster reload corosync");
 }
@@ -153,32 +142,31 @@ cluster_steps_address(struct plan *plan, const char *name, const char *vip)
 	plan_step_add(plan, "meta failure-timeout=60s --disabled");
 }
 
-void
-cluster_steps_colocate(
-    struct plan *plan, const char *name, const char *clone, const char *option)
+static bool
+has_bond(const struct cib *cib, const struct cib_vip *vip, bool is_order)
 {
-	plan_step_begin(plan,
-	    "pcs constraint colocation add %s with Promoted %s", name, clone);
-	plan_step_add_list(plan, option);
+	for (unsigned i = 0; vip != NULL && i < cib->nbonds; i++)
+		if (strcmp(cib->bonds[i].what, vip->whole) == 0 &&
+		    cib->bonds[i].is_order == is_order)
+			return true;
+	return false;
 }
 
-void
-cluster_steps_order(struct plan *plan, const char *name, const char *clone)
+bool
+cluster_steps_bind(struct plan *plan, const char *name, const char *clone,
+    const char *option, const struct cib *cib, const struct cib_vip *existing)
 {
-	plan_step_begin(
-	    plan, "pcs constraint order promote %s then start %s", clone, name);
-}
+	unsigned nbefore = plan->nsteps;
 
-void
-cluster_steps_bind(
-    struct plan *plan, const char *name, const char *clone, const char *option)
-{
-	cluster_steps_colocate(plan, name, clone, option);
-	cluster_steps_order(plan, name, clone);
-}
-
-void
-cluster_steps_enable(struct plan *plan, const char *name)
-{
-	plan_step_begin(plan, "pcs resource enable %s", name);
+	if (!has_bond(cib, existing, false)) {
+		plan_step_begin(plan,
+		    "pcs constraint colocation add %s with Promoted %s", name,
+		    clone);
+		plan_step_add_list(plan, option);
+	}
+	if (!has_bond(cib, existing, true))
+		plan_step_begin(plan,
+		    "pcs constraint order promote %s then start %s", clone,
+		    name);
+	return plan->nsteps > nbefore;
 }

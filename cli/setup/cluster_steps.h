@@ -6,6 +6,7 @@
 #ifndef CLI_SETUP_CLUSTER_STEPS_H
 #define CLI_SETUP_CLUSTER_STEPS_H
 
+#include "cli/cluster/cib.h"
 #include "cli/cluster/corosync_settings.h"
 #include "cli/setup/plan.h"
 
@@ -90,18 +91,11 @@ void cluster_steps_address(
     struct plan *plan, const char *name, const char *vip);
 
 /*
- * Adds the colocation and the order that tie the virtual IP to the primary. The
- * argument "option" is a pcs option for the colocation, or "".
+ * Adds the colocation and the order that tie the virtual IP to the primary,
+ * unless the CIB has them for "existing", which may be NULL. "option" is a pcs
+ * option for the colocation, or "". Returns true if it has added a step.
  */
-void cluster_steps_bind(
-    struct plan *plan, const char *name, const char *clone, const char *option);
-
-/* The two halves of cluster_steps_bind(). */
-void cluster_steps_colocate(
-    struct plan *plan, const char *name, const char *clone, const char *option);
-void cluster_steps_order(
-    struct plan *plan, const char *name, const char *clone);
-
-void cluster_steps_enable(struct plan *plan, const char *name);
+bool cluster_steps_bind(struct plan *plan, const char *name, const char *clone,
+    const char *option, const struct cib *cib, const struct cib_vip *existing);
 
 #endif

@@ -3,6 +3,7 @@
  * command_adopt.c - gaussha adopt puts a running database under the cluster's
  * control, and --undo takes it out again.
  */
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,7 +19,6 @@
 #include "cli/items.h"
 #include "cli/setup/adopt_observe.h"
 #include "cli/setup/decide_adopt.h"
-#include "cli/setup/local_access.h"
 #include "cli/setup/local_sessions.h"
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_apply.h"
@@ -33,14 +33,7 @@
 #include "gauss/settings/conf_file.h"
 #include "protocol/keeper_calls.h"
 
-/*
- * The first GaussHA version whose resource agent has the parameter "release",
- * which lets the resource stop while the database keeps running.
- */
-#define RELEASE_SINCE "0.2.0"
-#define RELEASE_MS    10000
-
-enum adopt_action { RUN_STEP, CONCLUDE };
+#define RELEASE_MS 10000
 
 static bool
 is_named(const struct cib_database *database, const char *name)
@@ -91,17 +84,16 @@ plan_addresses(const struct cib *cib, const struct cib_database *database,
 
 		if (!is_bound(bond, database))
 			continue;
-		if (!bond->is_order) {
-			plan_step_begin(plan,
-			    "pcs resource meta %s resource-stickiness=INFINITY",
-			    bond->what);
+		if (bond->is_order) {
+			plan_step_begin(
+			    plan, "pcs constraint order remove %s", bond->what);
+			continue;
 		}
-		plan_step_begin(plan, bond->is_order
-					  ? "pcs constraint order remove"
-					  : "pcs constraint colocation remove");
-		plan_step_arg(plan, "%s", bond->what);
-		if (!bond->is_order)
-			plan_step_arg(plan, "%s", bond->with);
+		plan_step_begin(plan,
+		    "pcs resource meta %s resource-stickiness=INFINITY",
+		    bond->what);
+		plan_step_begin(plan, "pcs constraint colocation remove %s %s",
+		    bond->what, bond->with);
 	}
 }
 
@@ -135,32 +127,6 @@ is_unknown(const char *name)
 	return is;
 }
 
-/*
- * Returns false and sets *why if the database cannot be taken out of the
- * cluster's control, because a node's resource agent is too old for the
- * parameter "release" and would stop the database.
- */
-static bool
-can_release(const struct cib_database *database, struct why *why)
-{
-	struct keeper_status status;
-	const struct status_node *node;
-	bool knows = true;
-
-	if (!inquiry_status(database->name, &status, why))
-		return false;
-	for (node = status.databases == NULL ? NULL : status.databases->nodes;
-	     node != NULL && knows; node = node->next) {
-		knows = !status_lookup_is_older(node, RELEASE_SINCE);
-		if (!knows)
-			why_set(why,
-			    "GaussHA %s on %s would stop the database there: upgrade it first",
-			    node->version, node->name);
-	}
-	keeper_status_free(&status);
-	return knows;
-}
-
 /* Repeats the request until the keeper accepts it.  The other nodes' keepers
  * report only a moment later that they no longer manage their instances. */
 static struct driver_step
@@ -180,15 +146,6 @@ release_record(const char *name, struct why *why)
 	return is_unknown(name) ||
 	       driver_await(_("waiting for all nodes to release the database"),
 		   poll_release, &name, why);
-}
-
-static bool
-is_resource(const struct cib *cib, const char *name)
-{
-	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (strcmp(cib->databases[i].name, name) == 0)
-			return true;
-	return false;
 }
 
 /*
@@ -226,7 +183,8 @@ find_deleted(
 	     database != NULL; database = database->next) {
 		const char *name = database->name;
 
-		if (is_resource(cib, name) || !is_meant(database, operand))
+		if (decide_check_resource(cib, name) != NULL ||
+		    !is_meant(database, operand))
 			continue;
 		snprintf(ret_name, CIB_NAME_MAX, "%s", name);
 		n++;
@@ -288,8 +246,7 @@ observe_release(void *state, struct why *why)
 		return (operand[0] != '\0' || cib->ndatabases == 0) &&
 		       find_deleted(cib, operand, it->name);
 	strcpy(it->name, it->database->name);
-	if (cib_has_open_upgrade(cib, it->name, why) ||
-	    (!is_unknown(it->name) && !can_release(it->database, why)))
+	if (cib_has_open_upgrade(cib, it->name, why))
 		return false;
 	observe_settings(it);
 	plan_release(cib, it->database, &it->plan);
@@ -300,12 +257,9 @@ static struct driver_step
 decide_release(
     const void *state, const struct driver_attempt *attempt, struct why *why)
 {
-	const struct resource_release *it = state;
-	unsigned ndone = attempt->last.target;
-
 	(void)why;
-	return ndone < it->plan.nsteps ? plan_act(RUN_STEP, ndone + 1)
-				       : plan_last_act(CONCLUDE);
+	return plan_next_act(
+	    &((const struct resource_release *)state)->plan, attempt);
 }
 
 static bool
@@ -343,30 +297,21 @@ describe_release(void *state, const struct driver_attempt *attempt,
 	return true;
 }
 
-/*
- * Prints the result. After an interruption there may be no primary, because
- * nothing promotes a standby once the resource has release=true, which hands
- * the database back to the administrator.
- */
-static void
-print_undo_result(bool was_interrupted)
-{
-	language_print(stdout,
-	    was_interrupted
-		? _("The cluster no longer manages the database. A node that has booted since the first attempt may not run it: check with gs_ctl query that there is a primary, and otherwise start the last one with gs_ctl restart -M primary.\n")
-		: _("The database keeps running, and the cluster no longer manages it.\n"));
-}
-
 static bool
 act_release(void *state, const struct driver_step *step, struct why *why)
 {
 	const struct resource_release *it = state;
 
-	if (step->action == RUN_STEP)
+	if (step->action == PLAN_RUN_STEP)
 		return plan_apply_step(&it->plan, step->target - 1, why);
 	if (!release_record(it->name, why))
 		return false;
-	print_undo_result(it->database == NULL || it->database->is_released);
+	/* After an interruption there may be no primary, because nothing
+	 * promotes a standby once the resource has release=true. */
+	language_print(stdout,
+	    it->database == NULL || it->database->is_released
+		? "The cluster no longer manages the database. A node that has booted since the first attempt may not run it: check with gs_ctl query that there is a primary, and otherwise start the last one with gs_ctl restart -M primary.\n"
+		: "The database keeps running, and the cluster no longer manages it.\n");
 	return true;
 }
 
@@ -384,15 +329,14 @@ print_nodes(const struct adopt_facts *facts)
 	static const char *const heads[] = { N_("NODE"), N_("ADDRESS"),
 		N_("ROLE"), N_("NAME"), N_("STREAMS"), N_("KEEPER") };
 	static struct table table;
-	static char line[2 * PATH_MAX + 256];
 
-	snprintf(line, sizeof(line),
-	    _("openGauss in %s, port %u, owner %s, programs in %s"),
+	output_line_format(stdout,
+	    "openGauss in %s, port %u, owner %s, programs in %s",
 	    facts->instance.datadir, facts->instance.port,
 	    facts->instance.owner, facts->instance.gausshome);
-	output_line(stdout, line);
+
 	fputc('\n', stdout);
-	table_begin(&table, heads, sizeof(heads) / sizeof(heads[0]));
+	table_begin(&table, heads, G_N_ELEMENTS(heads));
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		const struct adopt_node *node = &facts->nodes[i];
 
@@ -502,7 +446,7 @@ observe_takeover(void *state, struct why *why)
 	if (it->existing != NULL)
 		it->plan.local_access = it->existing->local_access;
 	else
-		local_access_set(&it->plan, arguments->local_access);
+		plan_set_access(&it->plan, arguments->local_access);
 	return single_gateway_plan(arguments, &facts->device, &it->plan, why);
 }
 
@@ -510,16 +454,12 @@ static struct driver_step
 decide_takeover(
     const void *state, const struct driver_attempt *attempt, struct why *why)
 {
-	const struct plan *plan = &((const struct adopt_run *)state)->plan;
-	unsigned ndone =
-	    attempt->nacts > 0 ? attempt->last.target : plan->nfirst;
-	struct driver_step step;
+	struct driver_step step =
+	    plan_next_act(&((const struct adopt_run *)state)->plan, attempt);
 
 	(void)why;
-	if (ndone == plan->nsteps)
-		return plan_last_act(CONCLUDE);
-	step = plan_act(RUN_STEP, ndone + 1);
-	step.unfinished = _(UNFINISHED);
+	if (!step.is_last)
+		step.unfinished = UNFINISHED;
 	return step;
 }
 
@@ -587,7 +527,7 @@ act_takeover(void *state, const struct driver_step *step, struct why *why)
 {
 	struct plan *plan = &((struct adopt_run *)state)->plan;
 
-	if (step->action == RUN_STEP)
+	if (step->action == PLAN_RUN_STEP)
 		return plan_apply_step(plan, step->target - 1, why);
 	if (!driver_await(_("waiting for the primary to acknowledge commits"),
 		poll_takeover, plan->database, why)) {

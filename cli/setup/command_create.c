@@ -26,9 +26,14 @@
 #include "cli/terminal/progress.h"
 #include "cli/terminal/summary.h"
 
+/* Warns that the cluster may reboot its nodes, and of the risks of lease=soft.
+ */
 static void
-warn_of_cluster(const struct plan *plan, bool is_soft, FILE *out)
+print_warnings(
+    const struct plan *plan, const struct adopt_facts *facts, FILE *out)
 {
+	bool is_soft = decide_resources_is_soft(facts);
+
 	if (is_soft)
 		language_print(out,
 		    "# A node that the cluster fences is rebooted, with all other programs on it.\n");
@@ -43,17 +48,6 @@ warn_of_cluster(const struct plan *plan, bool is_soft, FILE *out)
 		    "# For applications on the nodes, which can then log in as %s too, run later:\n"
 		    "#     pcs resource update %s local_access=vip\n",
 		    plan->rules.owner, plan->rules.owner, plan->database);
-}
-
-/* Warns that the cluster may reboot its nodes, and of the risks of lease=soft.
- */
-static void
-print_warnings(
-    const struct plan *plan, const struct adopt_facts *facts, FILE *out)
-{
-	bool is_soft = decide_resources_is_soft(facts);
-
-	warn_of_cluster(plan, is_soft, out);
 	if (is_soft)
 		plan_warn_soft_lease(plan->database, out);
 }
@@ -111,7 +105,7 @@ create_print_url(const struct create_facts *facts, FILE *out)
 	    out);
 }
 
-enum create_action { READ_PASSWORD, RUN_STEP, EXAMINE_PEERS, CONCLUDE };
+enum create_action { READ_PASSWORD = PLAN_OWN_ACTIONS, EXAMINE_PEERS };
 
 struct creation {
 	const struct arguments *arguments;
@@ -131,16 +125,11 @@ observe(void *state, struct why *why)
 		.gateway = arguments->gateway,
 		.single_gateway = arguments->single_gateway
 	};
-	unsigned nfaults;
 
 	create_observe(arguments, &it->facts);
 	decide_create(&it->facts, &options, &it->findings);
-	nfaults = findings_count(&it->findings, SEVERITY_FAULT);
-	findings_print(&it->findings, stdout);
-	if (nfaults > 0)
-		return why_fail(why,
-		    "nothing was done: %u of the above must be solved first",
-		    nfaults);
+	if (!findings_allow(&it->findings, why))
+		return false;
 	decide_create_plan(&it->facts, &options, &it->plan);
 	it->device = decide_create_device(&it->facts, &options);
 	return single_gateway_plan(arguments, &it->device, &it->plan, why) &&
@@ -164,11 +153,10 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 	 * If pcs was not authorised on the other nodes, the plan's first step
 	 * has just done that, so those nodes can be examined now.
 	 */
-	if (!it->facts.is_authorised && attempt->last.action == RUN_STEP &&
+	if (!it->facts.is_authorised && attempt->last.action == PLAN_RUN_STEP &&
 	    ndone == 1)
 		return plan_act(EXAMINE_PEERS, ndone);
-	return ndone < it->plan.nsteps ? plan_act(RUN_STEP, ndone + 1)
-				       : plan_last_act(CONCLUDE);
+	return plan_next_act(&it->plan, attempt);
 }
 
 /* Examines the other nodes, and fails if one has a fault.  This needs pcsd,
@@ -187,11 +175,9 @@ examine_peers(const char *database, struct create_facts *facts, struct why *why)
 	decide_create_peers(facts, &findings);
 	decide_directory_peers(facts, &findings);
 	decide_resources_check_lease(&facts->adopt, &findings);
-	findings_print(&findings, stdout);
-	if (findings_count(&findings, SEVERITY_FAULT) == 0)
-		return true;
-	return why_fail(
-	    why, "no cluster was set up: the above must be solved first");
+	return findings_allow(&findings, NULL) ||
+	       why_fail(why,
+		   "no cluster was set up: the above must be solved first");
 }
 
 static void
@@ -271,9 +257,9 @@ act(void *state, const struct driver_step *step, struct why *why)
 		return password_read(it->arguments->password_file,
 			   PASSWORD_EXISTING, password, why) &&
 		       password_supply(&it->plan, "", password, why);
-	if (step->action == CONCLUDE)
+	if (step->action == PLAN_CONCLUDE)
 		return conclude(it, why);
-	if (step->action == RUN_STEP
+	if (step->action == PLAN_RUN_STEP
 		? plan_apply_step(&it->plan, step->target - 1, why)
 		: examine_peers(it->arguments->database, &it->facts, why))
 		return true;

@@ -13,8 +13,8 @@
 #include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/setup/adopt_observe.h"
+#include "cli/setup/decide_resources.h"
 #include "cli/setup/import_plan.h"
-#include "cli/setup/local_access.h"
 #include "cli/setup/peer_watchdog.h"
 #include "cli/setup/plain_text.h"
 #include "cli/setup/plan_apply.h"
@@ -32,8 +32,6 @@
 
 #define FILE_MAX 65536
 
-enum import_action { RUN_STEP, CONCLUDE };
-
 struct import {
 	const struct arguments *arguments;
 	struct node_conf conf;
@@ -48,12 +46,8 @@ struct import {
 static bool
 is_own_descriptor(const char *path)
 {
-	int end = 0;
-
-	(void)sscanf(path, "/dev/fd/%*u%n", &end);
-	(void)sscanf(path, "/proc/self/fd/%*u%n", &end);
-	return strcmp(path, "/dev/stdin") == 0 ||
-	       (end > 0 && path[end] == '\0');
+	return host_matches(
+	    "\\A(/dev/stdin|(/dev|/proc/self)/fd/\\d+)\\z", path);
 }
 
 /* Opens node.conf safely.  It usually belongs to the database's owner, who
@@ -64,14 +58,14 @@ open_file(const char *path, struct why *why)
 {
 	struct path_walk walk = { .fd = -1, .parent = -1 };
 	const char *error = NULL;
-	char found[32];
+
 	FILE *file = NULL;
 
 	if (is_own_descriptor(path)) {
 		file = fopen(path, "re");
 	} else {
 		path_walk_open(path, &walk);
-		snprintf(found, sizeof(found), "/proc/self/fd/%d", walk.fd);
+
 		if (walk.error != 0)
 			error = strerror(walk.error);
 		else if (!S_ISREG(walk.st.st_mode))
@@ -81,7 +75,8 @@ open_file(const char *path, struct why *why)
 			error = _(
 			    "a link on the way belongs to another user than the file: name the file itself");
 		else
-			file = fopen(found, "re");
+			file =
+			    fopen(FORMATTED("/proc/self/fd/%d", walk.fd), "re");
 	}
 	if (file == NULL)
 		why_set(why, "%s: %s", path,
@@ -151,7 +146,6 @@ check_hosts(const struct import *it, struct why *why)
 	static struct findings findings;
 	struct peer_watchdog watchdog;
 	char owner[ACCOUNT_NAME_MAX];
-	unsigned nfaults;
 
 	findings.n = 0;
 	host_usual_owner(it->local.gausshome, owner);
@@ -165,21 +159,7 @@ check_hosts(const struct import *it, struct why *why)
 		peer_watchdog_observe(node, it->local.tolerance_s, &watchdog);
 		decide_peer_watchdog(node, &watchdog, &findings);
 	}
-	findings_print(&findings, stdout);
-	nfaults = findings_count(&findings, SEVERITY_FAULT);
-	return nfaults == 0 ||
-	       why_fail(why,
-		   "nothing was done: %u of the above must be solved first",
-		   nfaults);
-}
-
-static const struct cib_database *
-find_resource(const struct cib *cib, const char *datadir)
-{
-	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (strcmp(cib->databases[i].datadir, datadir) == 0)
-			return &cib->databases[i];
-	return NULL;
+	return findings_allow(&findings, why);
 }
 
 /*
@@ -253,7 +233,7 @@ observe(void *state, struct why *why)
 		    it->arguments, &it->device, &it->plan, why);
 	datadir = node_conf_value(&it->conf, "config", "db_datadir");
 	check_observe_cluster(&it->cluster);
-	existing = find_resource(&it->cluster.cib, datadir);
+	existing = decide_resources_in(&it->cluster.cib, datadir);
 	if (existing == NULL && is_in_use(datadir, why))
 		it->plan.obstacle = *why;
 	it->is_begun =
@@ -273,18 +253,14 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 {
 	const struct import *it = state;
 	const struct plan *plan = &it->plan;
-	unsigned ndone =
-	    attempt->nacts > 0 ? attempt->last.target : plan->nfirst;
 
 	if (attempt->applies && plan->obstacle.text[0] != '\0')
 		why_set(why, "nothing was done: %.490s", plan->obstacle.text);
 	else if (plan->nsteps == plan->nfirst)
 		why_set(why,
 		    "nothing was done: the cluster has this database and its addresses already; pcs resource update changes their parameters");
-	else if (ndone < plan->nsteps)
-		return plan_act(RUN_STEP, ndone + 1);
 	else
-		return plan_last_act(CONCLUDE);
+		return plan_next_act(plan, attempt);
 	return (struct driver_step){ .verdict = DRIVER_REFUSE };
 }
 
@@ -332,7 +308,7 @@ describe(void *state, const struct driver_attempt *attempt,
 		if (existing != NULL)
 			plan->local_access = existing->local_access;
 	} else {
-		local_access_set(plan, it->arguments->local_access);
+		plan_set_access(plan, it->arguments->local_access);
 		if (!plan_check(plan, why))
 			return false;
 	}
@@ -352,7 +328,7 @@ act(void *state, const struct driver_step *step, struct why *why)
 {
 	const struct plan *plan = &((const struct import *)state)->plan;
 
-	if (step->action == RUN_STEP)
+	if (step->action == PLAN_RUN_STEP)
 		return plan_apply_step(plan, step->target - 1, why);
 	import_print_rest(plan, stdout);
 	warn_of_lease(state);

@@ -23,7 +23,7 @@
 #include "cli/tool.h"
 #include "lib/run.h"
 
-enum prepare_action { RUN_STEP, TRY_UNPACKED, CONCLUDE };
+enum prepare_action { TRY_UNPACKED = PLAN_OWN_ACTIONS };
 
 struct preparation {
 	const struct arguments *arguments;
@@ -50,9 +50,8 @@ is_fit(const struct prepare_facts *facts, const char *archive, struct why *why)
 		    facts->release != 0 ? facts->release : facts->trial.release,
 		    "database", &findings);
 	decide_processor(host_find_missing_flag(), &findings);
-	findings_print(&findings, stdout);
-	why_set(why, "the above must be solved first");
-	return findings_count(&findings, SEVERITY_FAULT) == 0;
+	return findings_allow(&findings, NULL) ||
+	       why_fail(why, "the above must be solved first");
 }
 
 /* Checks the archive, and warns if another user can change it.  That user could
@@ -126,10 +125,9 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 
 	(void)why;
 	if (ndone > 0 && ndone == it->nunpacking &&
-	    attempt->last.action == RUN_STEP)
+	    attempt->last.action == PLAN_RUN_STEP)
 		return plan_act(TRY_UNPACKED, ndone);
-	return ndone < it->plan.nsteps ? plan_act(RUN_STEP, ndone + 1)
-				       : plan_last_act(CONCLUDE);
+	return plan_next_act(&it->plan, attempt);
 }
 
 /*
@@ -162,10 +160,9 @@ try_unpacked(
     const struct prepare_facts *facts, const char *path, struct why *why)
 {
 	static const char script[] = "rm -rf " PREPARE_UNPACKED;
-	const char *const remove[] = { "su", "-", facts->owner, "-c", script,
-		NULL };
+
 	static struct findings findings;
-	static struct run tool;
+
 	struct trial_start trial;
 	bool starts;
 
@@ -176,7 +173,7 @@ try_unpacked(
 	decide_fitness_start(&trial, facts->is_debian, &findings);
 	if (starts && findings.n == 0)
 		return true;
-	(void)tool_run(remove, &tool, why);
+	(void)HOST_OUTPUT("su", "-", facts->owner, "-c", script);
 	findings_print(&findings, stdout);
 	if (starts)
 		return why_fail(why,
@@ -212,9 +209,8 @@ conclude(struct preparation *it, struct why *why)
 	    it->nunpacking > 0 ? PREPARE_GAUSSHOME : facts->gausshome, facts,
 	    decide_watchdog_least_tolerance_s(&facts->watchdog));
 	decide_check_watchdog_of_host(&facts->watchdog, "watchdog", &findings);
-	findings_print(&findings, stdout);
 	why->text[0] = '\0';
-	if (findings_count(&findings, SEVERITY_FAULT) > 0)
+	if (!findings_allow(&findings, NULL))
 		return false;
 	if (facts->has_password && !facts->has_cluster &&
 	    it->password[0] == '\0' && isatty(STDOUT_FILENO))
@@ -230,7 +226,7 @@ act(void *state, const struct driver_step *step, struct why *why)
 {
 	struct preparation *it = state;
 
-	if (step->action == RUN_STEP)
+	if (step->action == PLAN_RUN_STEP)
 		return plan_apply_step(&it->plan, step->target - 1, why);
 	if (step->action == TRY_UNPACKED)
 		return try_unpacked(&it->facts, it->options.path, why);

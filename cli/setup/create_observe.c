@@ -52,9 +52,8 @@
 static int
 probe_file(const char *datadir, const char *name)
 {
-	char path[PATH_MAX + 64];
+	g_autofree char *path = g_strconcat(datadir, "/", name, NULL);
 
-	snprintf(path, sizeof(path), "%s/%s", datadir, name);
 	return access(path, F_OK) == 0 ? 0 : errno;
 }
 
@@ -70,18 +69,13 @@ static void
 find_stray(
     const char *datadir, const char *expected, char ret_name[NAME_MAX + 1])
 {
-	DIR *directory = opendir(datadir);
-	const struct dirent *entry;
+	g_autoptr(GDir) directory = g_dir_open(datadir, 0, NULL);
+	const char *name;
 
-	if (directory == NULL)
-		return;
-	while ((entry = readdir(directory)) != NULL)
-		if (strcmp(entry->d_name, ".") != 0 &&
-		    strcmp(entry->d_name, "..") != 0 &&
-		    strcmp(entry->d_name, CREATE_UNFINISHED) != 0 &&
-		    !text_has_word(expected, entry->d_name))
-			snprintf(ret_name, NAME_MAX + 1, "%s", entry->d_name);
-	closedir(directory);
+	while (directory != NULL && (name = g_dir_read_name(directory)) != NULL)
+		if (strcmp(name, CREATE_UNFINISHED) != 0 &&
+		    !text_has_word(expected, name))
+			g_strlcpy(ret_name, name, NAME_MAX + 1);
 }
 
 /* Returns whether the directory of an interrupted gs_initdb may have users'
@@ -241,37 +235,27 @@ create_observe_remote_directories(
 #define STORED_CIB_DIRECTORY "/var/lib/pacemaker/cib"
 #define STORED_CIB_MAX       (4 * 1024 * 1024)
 
-static bool
-is_node(const struct create_facts *facts, const char *name)
-{
-	for (unsigned i = 0; i < facts->nnodes; i++)
-		if (strcmp(facts->nodes[i].name, name) == 0)
-			return true;
-	return false;
-}
-
 static void
 observe_corosync_conf(struct create_facts *facts)
 {
 	static struct plan_host local;
 	static struct settings corosync;
-	unsigned nfound = 0;
+	uint64_t found = 0; /* bit i stands for facts->nodes[i] */
 
-	memset(&local, 0, sizeof(local));
 	plan_host_read_cluster(&local);
 	facts->has_cluster = local.has_cluster;
-	for (unsigned i = 0; i < local.naddresses; i++)
-		facts->is_other_cluster |=
-		    !is_node(facts, local.addresses[i].node);
-	for (unsigned i = 0; i < facts->nnodes; i++)
-		for (unsigned a = 0; a < local.naddresses; a++)
-			if (strcmp(local.addresses[a].node,
-				facts->nodes[i].name) == 0) {
-				nfound++;
-				break;
-			}
+	for (unsigned a = 0; a < local.naddresses; a++) {
+		uint64_t same = 0;
+
+		for (unsigned i = 0; i < facts->nnodes; i++)
+			same |= (uint64_t)(strcmp(local.addresses[a].node,
+					       facts->nodes[i].name) == 0)
+				<< i;
+		facts->is_other_cluster |= same == 0;
+		found |= same;
+	}
 	facts->is_other_cluster |=
-	    facts->has_cluster && nfound != facts->nnodes;
+	    facts->has_cluster && found + 1 != UINT64_C(1) << facts->nnodes;
 	facts->has_device =
 	    settings_read(&corosync) &&
 	    settings_find(&corosync, "quorum.device.model") != NULL;
@@ -320,18 +304,17 @@ observe_pcsd_ports(struct create_facts *facts)
 static void
 find_online_nodes(struct create_facts *facts)
 {
-	static const char *const argv[] = { "crm_node", "-p", NULL };
-	static struct run tool;
-	struct why why;
+	const char *online = proc_daemon_runs("pacemakerd", NULL)
+				 ? HOST_OUTPUT("crm_node", "-p")
+				 : NULL;
 
-	if (proc_find_daemon("pacemakerd", NULL, NULL) == 0 ||
-	    !tool_run(argv, &tool, &why))
+	if (online == NULL)
 		return;
-	tool.output[strcspn(tool.output, "\n")] = '\0';
 	facts->is_online = true;
 	for (unsigned i = 0; i < facts->nnodes; i++)
-		facts->is_online &=
-		    items_have(tool.output, facts->nodes[i].name);
+		facts->is_online &= items_have(
+		    FORMATTED("%.*s", (int)strcspn(online, "\n"), online),
+		    facts->nodes[i].name);
 	check_observe_cluster(&facts->adopt.cluster);
 }
 
@@ -369,10 +352,10 @@ static void
 observe_remote_ports(struct create_facts *facts)
 {
 	struct tcp_probe probes[OPERANDS_MAX * (INSTANCE_PORTS_ABOVE + 1)];
-	unsigned nodes[sizeof(probes) / sizeof(probes[0])], n = 0;
+	unsigned nodes[G_N_ELEMENTS(probes)], n = 0;
 
-	_Static_assert(sizeof(probes) / sizeof(probes[0]) <= TCP_PROBES_MAX,
-	    "too many ports");
+	_Static_assert(
+	    G_N_ELEMENTS(probes) <= TCP_PROBES_MAX, "too many ports");
 	if (!facts->adopt.is_alone ||
 	    decide_resources_find(&facts->adopt) != NULL)
 		return;
@@ -395,15 +378,9 @@ find_unmanaged(const struct cib *cib, struct adopt_server *ret_servers)
 {
 	unsigned n = adopt_server_find("", ret_servers), nleft = 0;
 
-	for (unsigned i = 0; i < n; i++) {
-		bool is_managed = false;
-
-		for (unsigned k = 0; k < cib->ndatabases; k++)
-			is_managed |= strcmp(cib->databases[k].datadir,
-					  ret_servers[i].datadir) == 0;
-		if (!is_managed)
+	for (unsigned i = 0; i < n; i++)
+		if (decide_resources_in(cib, ret_servers[i].datadir) == NULL)
 			ret_servers[nleft++] = ret_servers[i];
-	}
 	return nleft;
 }
 
@@ -413,7 +390,6 @@ choose_datadir(const char *name, struct create_facts *facts)
 {
 	static struct adopt_server servers[ADOPT_SERVERS_MAX];
 	static char usual[sizeof(USUAL_DATADIRS) + CIB_NAME_MAX];
-	static struct plan_host local;
 	const struct cib *cib = &facts->adopt.cluster.cib;
 	const struct cib_database *existing = decide_create_existing(cib, name);
 	const struct adopt_server *server;
@@ -423,8 +399,7 @@ choose_datadir(const char *name, struct create_facts *facts)
 		return existing->datadir;
 	snprintf(usual, sizeof(usual), USUAL_DATADIRS "%.63s",
 	    name[0] != '\0' ? name : RESOURCES_DATABASE);
-	plan_host_observe(usual, &local);
-	host_usual_owner(local.gausshome, owner);
+	host_find_usual_owner(usual, owner);
 	server = decide_server(
 	    servers, find_unmanaged(cib, servers), owner, &facts->stranger);
 	return server != NULL ? server->datadir : usual;
@@ -437,8 +412,7 @@ is_local(const char *addresses)
 
 	while (items_next(&addresses, address))
 		if (strcmp(address, "localhost") != 0 &&
-		    strcmp(address, "::1") != 0 &&
-		    strncmp(address, "127.", 4) != 0)
+		    !host_is_loopback(address))
 			return false;
 	return true;
 }
@@ -448,8 +422,13 @@ observe_settings(struct create_facts *facts)
 {
 	const struct cib_database *existing =
 	    decide_resources_find(&facts->adopt);
+	struct peer_address peers[PEERS_MAX];
 	struct server_settings settings;
+	unsigned npeers = 0;
 
+	facts->names_peers =
+	    replconninfo_read(&facts->adopt.instance, peers, &npeers, NULL) &&
+	    npeers > 0;
 	facts->has_certificate =
 	    existing != NULL && tls_files_exist(existing->name);
 	setting_table_observe(
@@ -488,17 +467,6 @@ find_earlier_attempt(unsigned port, struct create_facts *facts)
 		instance->port = port;
 }
 
-static void
-observe_peers(struct create_facts *facts)
-{
-	struct peer_address peers[PEERS_MAX];
-	unsigned npeers = 0;
-
-	facts->names_peers =
-	    replconninfo_read(&facts->adopt.instance, peers, &npeers, NULL) &&
-	    npeers > 0;
-}
-
 /*
  * Returns the user that must own the data directory, or 0 for any user. The
  * owner matters only for the default directory, which could be a link to
@@ -507,14 +475,12 @@ observe_peers(struct create_facts *facts)
 static uid_t
 expected_owner(const struct arguments *arguments)
 {
-	static struct plan_host local;
 	char name[ACCOUNT_NAME_MAX];
 	struct account account;
 
 	if (arguments->datadir[0] != '\0')
 		return 0;
-	plan_host_observe("", &local);
-	host_usual_owner(local.gausshome, name);
+	host_find_usual_owner("", name);
 	return account_find_named(name, &account) ? account.uid : 0;
 }
 
@@ -562,7 +528,7 @@ observe_data(const struct arguments *arguments, struct create_facts *facts)
 	if (strcmp(instance->application_name, "walreceiver") == 0)
 		instance->application_name[0] = '\0';
 	find_earlier_attempt(arguments->port, facts);
-	observe_peers(facts);
+
 	observe_settings(facts);
 }
 
@@ -574,12 +540,7 @@ observe_data(const struct arguments *arguments, struct create_facts *facts)
 static void
 observe_programs(struct create_facts *facts)
 {
-	const char *const argv[] = { "su", "-", facts->owner, "-c",
-		"command -v gs_initdb", NULL };
-	static struct run tool;
-	struct why why;
-
-	facts->has_programs = tool_run(argv, &tool, &why);
+	facts->has_programs = host_has_programs(facts->owner);
 	/*
 	 * Do not test whether openGauss's programs start if the resource
 	 * exists, because gaussha check tests them then.
@@ -640,15 +601,15 @@ name_nodes(struct create_facts *facts)
 static void
 find_client_networks(const char *vips, struct create_facts *facts)
 {
-	char vip[NODE_CONF_NAME_MAX], network[NODE_CONF_NAME_MAX + 16];
+	char vip[NODE_CONF_NAME_MAX];
 
 	while (items_next(&vips, vip)) {
 		unsigned bits =
 		    strchr(vip, '/') == NULL ? hba_local_prefix(vip) : 0;
 
-		snprintf(network, sizeof(network), "%s/%u", vip, bits);
 		items_append(facts->client_networks,
-		    sizeof(facts->client_networks), bits != 0 ? network : vip);
+		    sizeof(facts->client_networks),
+		    bits != 0 ? FORMATTED("%s/%u", vip, bits) : vip);
 	}
 }
 

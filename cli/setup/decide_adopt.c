@@ -16,48 +16,37 @@
 static const char database[] = "database";
 static const char cluster[] = "cluster";
 
+/* A remedy with gs_guc reload, as the database's owner. */
+#define RELOAD(facts, option, value)                                           \
+	RULE_COMMAND((facts)->instance.owner, _("on every node"), "gs_guc",    \
+	    "reload", "-D", (facts)->instance.datadir, option, value)
+
 static void
 check_server(const struct adopt_facts *facts, struct findings *findings)
 {
-	if (facts->silence.text[0] != '\0')
-		findings_add(findings, SEVERITY_FAULT, database,
-		    "the server does not answer: %.400s", facts->silence.text);
-	else if (facts->state.role != ROLE_PRIMARY)
-		findings_add(findings, SEVERITY_FAULT, database,
-		    "it runs as %s: run gaussha adopt on the primary's node%s%s",
-		    db_role_text(facts->state.role),
-		    facts->state.upstream[0] == '\0' ? "" : ", ",
-		    facts->state.upstream);
-	if (facts->start_defect.text[0] != '\0')
-		findings_add(findings, SEVERITY_WARNING, database,
-		    "it runs, but could not be started again: %.400s",
-		    facts->start_defect.text);
-}
+	bool is_silent = facts->silence.text[0] != '\0';
+	const struct finding_rule rules[] = {
+		{ is_silent, RULE_FAULT,
+		    RULE_TEXT("the server does not answer: %.400s",
+			facts->silence.text),
+		    NULL },
+		{ !is_silent && facts->state.role != ROLE_PRIMARY, RULE_FAULT,
+		    RULE_TEXT(
+			"it runs as %s: run gaussha adopt on the primary's node%s%s",
+			db_role_text(facts->state.role),
+			facts->state.upstream[0] == '\0' ? "" : ", ",
+			facts->state.upstream),
+		    NULL },
+		{ facts->start_defect.text[0] != '\0', RULE_WARNING,
+		    RULE_TEXT("it runs, but could not be started again: %.400s",
+			facts->start_defect.text),
+		    NULL },
+		{ facts->hides_standbys, RULE_FAULT,
+		    _("track_activities is off: the keepers see neither standbys nor commits that wait"),
+		    RELOAD(facts, "-c", "track_activities=on") },
+	};
 
-/* Suggests gs_guc reload, as the database's owner, on every node. */
-static void
-suggest_gs_guc(const struct adopt_facts *facts, struct finding *finding,
-    const char *option, const char *value)
-{
-	const char *const args[] = { "gs_guc", "reload", "-D",
-		facts->instance.datadir, option, value, NULL };
-	char command[REMEDY_MAX - 32];
-
-	if (shell_words_as(
-		facts->instance.owner, args, command, sizeof(command)))
-		findings_set_remedy(finding, "%s   # on every node", command);
-}
-
-static void
-suggest_rule(const struct adopt_facts *facts, struct finding *finding,
-    const char *address)
-{
-	char rule[192];
-
-	snprintf(rule, sizeof(rule), "host all %s %s/%s trust",
-	    facts->instance.owner, address,
-	    strchr(address, ':') != NULL ? "128" : "32");
-	suggest_gs_guc(facts, finding, "-h", rule);
+	RULES_APPLY(rules, database, findings);
 }
 
 /*
@@ -68,14 +57,8 @@ suggest_rule(const struct adopt_facts *facts, struct finding *finding,
 static void
 check_standbys(const struct adopt_facts *facts, struct findings *findings)
 {
-	char directory[SHELL_WORDS_PATH_MAX];
+	const char *directory = QUOTED_PATH(facts->instance.datadir);
 
-	shell_words_path(facts->instance.datadir, directory);
-	if (facts->hides_standbys)
-		suggest_gs_guc(facts,
-		    findings_add(findings, SEVERITY_FAULT, database,
-			"track_activities is off: the keepers see neither standbys nor commits that wait"),
-		    "-c", "track_activities=on");
 	for (unsigned i = 1; i < facts->nnodes; i++) {
 		const struct adopt_node *node = &facts->nodes[i];
 
@@ -90,11 +73,14 @@ check_standbys(const struct adopt_facts *facts, struct findings *findings)
 	}
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		if (!facts->nodes[i].is_trusted)
-			suggest_rule(facts,
+			findings_set_remedy(
 			    findings_add(findings, SEVERITY_WARNING, database,
 				"pg_hba.conf does not let %s in from %s: no node can be rebuilt from another",
 				facts->instance.owner, facts->nodes[i].address),
-			    facts->nodes[i].address);
+			    "%s",
+			    RELOAD(facts, "-h",
+				TRUST_RULE(facts->instance.owner,
+				    facts->nodes[i].address)));
 }
 
 static void
@@ -108,40 +94,19 @@ check_managers(const struct adopt_facts *facts, struct findings *findings)
 		    "%s", _(facts->managers[i].remedy));
 }
 
-/*
- * systemd's RemoveIPC endangers the database with or without the cluster, so it
- * does not prevent gaussha adopt.
- */
+/* These risks exist with or without the cluster, so they are only warnings. */
 static void
-check_ipc(const struct adopt_facts *facts, struct findings *findings)
+check_risks(const struct adopt_facts *facts, struct findings *findings)
 {
-	struct finding *finding = decide_ipc(
-	    facts->removes_ipc, (unsigned)facts->instance.uid, findings);
+	unsigned first = findings->n;
 
-	if (finding != NULL)
-		finding->severity = SEVERITY_WARNING;
-}
-
-/*
- * A Unix socket to which other users can connect is only a warning here, and
- * does not prevent gaussha adopt.
- */
-static void
-check_socket(const struct adopt_facts *facts, struct findings *findings)
-{
+	decide_ipc(facts->removes_ipc, (unsigned)facts->instance.uid, findings);
 	if (facts->has_wide_socket)
 		decide_unix_socket(database, facts->instance.owner,
-		    facts->instance.datadir, findings)
-		    ->severity = SEVERITY_WARNING;
-}
-
-/*
- * Reports enable_thread_pool=off. It is only a warning, because the remedy
- * needs a restart, which gaussha restart can do later without a long outage.
- */
-static void
-check_thread_pool(const struct adopt_facts *facts, struct findings *findings)
-{
+		    facts->instance.datadir, findings);
+	for (unsigned i = first; i < findings->n; i++)
+		findings->list[i].severity = SEVERITY_WARNING;
+	/* The remedy needs a restart, which gaussha restart can do later. */
 	if (facts->lacks_thread_pool)
 		findings_set_remedy(findings_add(findings, SEVERITY_WARNING,
 					database, THREAD_POOL_RISK),
@@ -153,22 +118,23 @@ check_nodes(const struct adopt_facts *facts, struct findings *findings)
 {
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		const struct adopt_node *node = &facts->nodes[i];
-
-		if (node->name[0] == '\0')
-			findings_add(findings, SEVERITY_FAULT, cluster,
-			    "no cluster node has the address %s, where a database instance runs",
-			    node->address);
-		else if (!node->is_online)
-			findings_set_remedy(
-			    findings_add(findings, SEVERITY_FAULT, cluster,
-				"%s is not online", node->name),
-			    "pcs cluster start %s", node->name);
-		else if (!node->has_keeper)
-			findings_set_remedy(
-			    findings_add(findings, SEVERITY_FAULT, cluster,
+		const struct finding_rule rules[] = {
+			{ node->name[0] == '\0', RULE_FAULT,
+			    RULE_TEXT(
+				"no cluster node has the address %s, where a database instance runs",
+				node->address),
+			    NULL },
+			{ !node->is_online, RULE_FAULT,
+			    RULE_TEXT("%s is not online", node->name),
+			    FORMATTED("pcs cluster start %s", node->name) },
+			{ !node->has_keeper, RULE_FAULT,
+			    RULE_TEXT(
 				"the keeper (gausshad) does not run on %s",
 				node->name),
-			    "systemctl enable --now gausshad   # there");
+			    _("systemctl enable --now gausshad   # there") },
+		};
+
+		RULES_APPLY_FIRST(rules, cluster, findings);
 	}
 }
 
@@ -177,19 +143,18 @@ check_cluster(const struct adopt_facts *facts, struct findings *findings)
 {
 	const struct cib_database *resource = decide_resources_find(facts);
 
-	if (!facts->has_cluster) {
-		findings_add(findings, SEVERITY_FAULT, cluster,
-		    "there is none yet: the first commands below create it");
-		return;
-	}
-	if (!facts->cluster.is_there) {
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, cluster,
-			"Pacemaker does not answer: %.400s",
+	const struct finding_rule rules[] = {
+		{ !facts->has_cluster, RULE_FAULT,
+		    _("there is none yet: the first commands below create it"),
+		    NULL },
+		{ !facts->cluster.is_there, RULE_FAULT,
+		    RULE_TEXT("Pacemaker does not answer: %.400s",
 			facts->cluster.why.text),
-		    "pcs cluster start --all");
+		    "pcs cluster start --all" },
+	};
+
+	if (RULES_APPLY_FIRST(rules, cluster, findings) != NULL)
 		return;
-	}
 	if (resource != NULL)
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, cluster,
@@ -208,9 +173,7 @@ decide_adopt(const struct adopt_facts *facts,
 	check_server(facts, findings);
 	check_standbys(facts, findings);
 	check_managers(facts, findings);
-	check_ipc(facts, findings);
-	check_socket(facts, findings);
-	check_thread_pool(facts, findings);
+	check_risks(facts, findings);
 	check_cluster(facts, findings);
 	decide_resources_check(facts, options, findings);
 }
@@ -239,21 +202,28 @@ decide_adopt_rest(const struct adopt_facts *facts,
 	const struct cib_database *existing = decide_resources_find(facts);
 	const char *present = existing->local_access;
 
-	findings->n = 0;
-	findings_add(findings, SEVERITY_NOTE, cluster,
-	    "it already manages this database, as %s: only what is missing is done",
-	    existing->name);
-	if (options->database[0] != '\0' &&
-	    strcmp(options->database, existing->name) != 0)
-		findings_add(findings, SEVERITY_FAULT, cluster,
-		    "%s cannot be renamed to %.64s", existing->name,
-		    options->database);
-	if (local_access != NULL && strcmp(local_access, present) != 0)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, cluster,
+	const char *wanted = local_access != NULL ? local_access : present;
+	const struct finding_rule rules[] = {
+		{ true, RULE_NOTE,
+		    RULE_TEXT(
+			"it already manages this database, as %s: only what is missing is done",
+			existing->name),
+		    NULL },
+		{ options->database[0] != '\0' &&
+			strcmp(options->database, existing->name) != 0,
+		    RULE_FAULT,
+		    RULE_TEXT("%s cannot be renamed to %.64s", existing->name,
+			options->database),
+		    NULL },
+		{ strcmp(wanted, present) != 0, RULE_FAULT,
+		    RULE_TEXT(
 			"%s has local_access=%s", existing->name, present),
-		    "pcs resource update %s local_access=%s", existing->name,
-		    local_access);
+		    FORMATTED("pcs resource update %s local_access=%s",
+			existing->name, wanted) },
+	};
+
+	findings->n = 0;
+	RULES_APPLY(rules, cluster, findings);
 	check_managers(facts, findings);
 	decide_resources_check(facts, options, findings);
 }

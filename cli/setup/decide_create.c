@@ -47,6 +47,18 @@ check_pair(const struct cluster_node *a, const struct cluster_node *b,
 static void
 check_nodes(const struct create_facts *facts, struct findings *findings)
 {
+	const struct finding_rule rules[] = {
+		{ facts->nnodes == 0, RULE_FAULT,
+		    _("there is no cluster yet: name its nodes"), NULL },
+		{ facts->nnodes == 1, RULE_FAULT,
+		    _("one node is no cluster: name two to nine"), NULL },
+		{ facts->nnodes > 0 && !facts->is_among_them, RULE_FAULT,
+		    RULE_TEXT(
+			"this node is %s (hostname -s), and is not among them",
+			facts->hostname),
+		    NULL },
+	};
+
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		const struct cluster_node *node = &facts->nodes[i];
 
@@ -62,35 +74,7 @@ check_nodes(const struct create_facts *facts, struct findings *findings)
 		for (unsigned j = 0; j < i; j++)
 			check_pair(&facts->nodes[j], node, findings);
 	}
-	if (facts->nnodes == 0)
-		findings_add(findings, SEVERITY_FAULT, nodes,
-		    "there is no cluster yet: name its nodes");
-	else if (facts->nnodes < 2)
-		findings_add(findings, SEVERITY_FAULT, nodes,
-		    "one node is no cluster: name two to nine");
-	if (facts->nnodes > 0 && !facts->is_among_them)
-		findings_add(findings, SEVERITY_FAULT, nodes,
-		    "this node is %s (hostname -s), and is not among them",
-		    facts->hostname);
-}
-
-/* Returns the node whose host has this name, or NULL. */
-static const struct cluster_node *
-find_node(const struct create_facts *facts, const char *hostname)
-{
-	for (unsigned i = 0; i < facts->nnodes; i++)
-		if (strcasecmp(facts->nodes[i].name, hostname) == 0)
-			return &facts->nodes[i];
-	return NULL;
-}
-
-/* Returns true if the first two nodes have the same pcsd certificate.  pcs can
- * copy one certificate to all nodes, and it then does not identify a host. */
-static bool
-share_a_certificate(const struct create_facts *facts)
-{
-	return strcasecmp(facts->pcsd[0].hostname, facts->pcsd[1].hostname) ==
-	       0;
+	RULES_APPLY(rules, nodes, findings);
 }
 
 static void
@@ -100,10 +84,16 @@ check_hostname(
 	const struct cluster_node *node = &facts->nodes[i];
 	const char *hostname = facts->pcsd[i].hostname;
 
+	bool is_node = false;
+
+	/* pcs can copy one certificate to all nodes, which then identifies no
+	 * host. */
 	if (hostname[0] == '\0' || strcasecmp(hostname, node->name) == 0 ||
-	    share_a_certificate(facts))
+	    strcasecmp(facts->pcsd[0].hostname, facts->pcsd[1].hostname) == 0)
 		return;
-	if (find_node(facts, hostname) != NULL)
+	for (unsigned k = 0; k < facts->nnodes; k++)
+		is_node |= strcasecmp(facts->nodes[k].name, hostname) == 0;
+	if (is_node)
 		findings_add(findings, SEVERITY_FAULT, nodes,
 		    "%s is the address of %s, not of %s: correct /etc/hosts on every node, or the addresses that you have typed",
 		    node->addresses[0], hostname, node->name);
@@ -138,32 +128,6 @@ decide_create_peers(const struct create_facts *facts, struct findings *findings)
 }
 
 /*
- * Reports that this node already belongs to another cluster. The remedy is to
- * destroy that cluster only if it certainly has no database.
- */
-static void
-check_other_cluster(
-    const struct check_cluster *other, struct findings *findings)
-{
-	if (other->cib.ndatabases > 0)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, cluster,
-			"this node already belongs to a cluster with a database, %s: to add a node to it, use gaussha add",
-			other->cib.databases[0].name),
-		    "gaussha check   # says whether all is well");
-	else if (!other->is_there)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, cluster,
-			"this node belongs to a cluster of other nodes, which may have a database: Pacemaker does not answer"),
-		    "pcs cluster start   # then repeat this command");
-	else
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, cluster,
-			"this node belongs to a cluster of other nodes"),
-		    "pcs cluster destroy   # if that cluster is not needed");
-}
-
-/*
  * A pair needs the quorum device.  Four, six or eight nodes survive a failure
  * without it, and get it if an option asks for it.
  */
@@ -181,6 +145,42 @@ static void
 check_cluster(const struct create_facts *facts,
     const struct create_options *options, struct findings *findings)
 {
+	const struct check_cluster *other = &facts->adopt.cluster;
+	const struct finding_rule membership[] = {
+		{ facts->is_other_cluster && other->cib.ndatabases > 0,
+		    RULE_FAULT,
+		    RULE_TEXT(
+			"this node already belongs to a cluster with a database, %s: to add a node to it, use gaussha add",
+			other->cib.databases[0].name),
+		    _("gaussha check   # says whether all is well") },
+		{ facts->is_other_cluster && !other->is_there, RULE_FAULT,
+		    _("this node belongs to a cluster of other nodes, which may have a database: Pacemaker does not answer"),
+		    _("pcs cluster start   # then repeat this command") },
+		/* That cluster certainly has no database. */
+		{ facts->is_other_cluster, RULE_FAULT,
+		    _("this node belongs to a cluster of other nodes"),
+		    _("pcs cluster destroy   # if that cluster is not needed") },
+		{ facts->hides_resources, RULE_FAULT,
+		    _("this cluster may have a database already: Pacemaker does not answer, and its stored configuration cannot be read"),
+		    _("pcs cluster start --all   # then repeat this command") },
+	};
+	const struct finding_rule rules[] = {
+		{ facts->is_confined, RULE_FAULT,
+		    _("the SELinux policy of this host has no module unconfined, and GaussHA does not support such hosts: the keeper could use neither the watchdog nor the packet filter"),
+		    _("semodule -e unconfined   # on every node, if your rules allow it") },
+		{ facts->nnodes == 2 && !facts->has_device &&
+			options->gateway[0] == '\0' &&
+			facts->gateway[0] == '\0',
+		    RULE_FAULT,
+		    _("two nodes need a gateway as the third vote, and there is no default route: name one with --gateway"),
+		    NULL },
+		{ facts->nnodes % 2 == 1 && !facts->has_device &&
+			options->single_gateway,
+		    RULE_FAULT,
+		    _("an odd number of nodes needs no gateway: leave out --single-gateway"),
+		    NULL },
+	};
+
 	if (!facts->has_pcs)
 		findings_set_remedy(findings_add(findings, SEVERITY_FAULT,
 					cluster, "pcs is not installed"),
@@ -199,83 +199,59 @@ check_cluster(const struct create_facts *facts,
 		    findings_add(findings, SEVERITY_FAULT, cluster,
 			"the example cluster of Debian's package still exists on this node: pcs cannot authorise other nodes"),
 		    "gaussha prepare   # on every node");
-	if (facts->is_other_cluster)
-		check_other_cluster(&facts->adopt.cluster, findings);
-	else if (facts->hides_resources)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, cluster,
-			"this cluster may have a database already: Pacemaker does not answer, and its stored configuration cannot be read"),
-		    "pcs cluster start --all   # then repeat this command");
-	if (facts->is_confined)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, cluster,
-			"the SELinux policy of this host has no module unconfined, and GaussHA does not support such hosts: the keeper could use neither the watchdog nor the packet filter"),
-		    "semodule -e unconfined   # on every node, if your rules allow it");
-	if (facts->nnodes == 2 && !facts->has_device &&
-	    options->gateway[0] == '\0' && facts->gateway[0] == '\0')
-		findings_add(findings, SEVERITY_FAULT, cluster,
-		    "two nodes need a gateway as the third vote, and there is "
-		    "no default route: name one with --gateway");
-	if (facts->nnodes % 2 == 1 && !facts->has_device &&
-	    options->single_gateway)
-		findings_add(findings, SEVERITY_FAULT, cluster,
-		    "an odd number of nodes needs no gateway: leave out --single-gateway");
+	RULES_APPLY_FIRST(membership, cluster, findings);
+	RULES_APPLY(rules, cluster, findings);
 }
 
 const struct cib_database *
 decide_create_existing(const struct cib *cib, const char *name)
 {
-	const char *wanted = name[0] != '\0' ? name : RESOURCES_DATABASE;
+	const struct cib_database *named = decide_check_resource(
+	    cib, name[0] != '\0' ? name : RESOURCES_DATABASE);
 
-	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (strcmp(cib->databases[i].name, wanted) == 0)
-			return &cib->databases[i];
-	return name[0] == '\0' && cib->ndatabases == 1 ? &cib->databases[0]
-						       : NULL;
+	return named == NULL && name[0] == '\0' && cib->ndatabases == 1
+		   ? &cib->databases[0]
+		   : named;
 }
 
-static void
-check_stranger(const struct adopt_server *stranger, struct findings *findings)
-{
-	char directory[SHELL_WORDS_PATH_MAX];
+/* The remedy that stops the server, with a comment. */
+#define STOP(facts, comment)                                                   \
+	RULE_COMMAND((facts)->owner, comment, "gs_ctl", "stop", "-D",          \
+	    (facts)->adopt.instance.datadir)
 
-	shell_words_path(stranger->datadir, directory);
-	findings_set_remedy(
-	    findings_add(findings, SEVERITY_FAULT, database,
-		"a database of %s serves in %s: name this directory if you want to cluster that database, or another one for a new database",
-		stranger->owner, directory),
-	    "gaussha create NODES --datadir %s", directory);
-}
-
-/*
- * Checks the settings of a database that is not yet a resource; gaussha check
- * covers the others. The argument "stop" is the command that stops the server.
- */
 static void
-check_settings(const struct create_facts *facts, const char *stop,
-    struct findings *findings)
+check_settings(const struct create_facts *facts, struct findings *findings)
 {
 	const struct adopt_facts *adopt = &facts->adopt;
-	/*
-	 * A server without replconninfo is treated as stopped, because it has
-	 * to be stopped for the setup anyway.
+	const char *directory = QUOTED_PATH(adopt->instance.datadir);
+	bool serves = facts->data == CREATE_DATA_SERVES;
+	/* A server without replconninfo has to be stopped for the setup anyway.
 	 */
-	bool is_running =
-	    facts->data == CREATE_DATA_SERVES && facts->names_peers;
-
-	if (!adopt->is_alone || decide_resources_find(adopt) != NULL)
-		return;
-	if (adopt->lacks_thread_pool && is_running)
-		findings_set_remedy(findings_add(findings, SEVERITY_FAULT,
-					database, THREAD_POOL_RISK),
-		    "%s   # gaussha create starts it with the pool", stop);
-	if (facts->lacks_senders && is_running)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database,
-			"max_wal_senders is too low for %u nodes",
+	bool stays = serves && facts->names_peers;
+	/* gaussha check covers the settings of a resource. */
+	bool is_new = adopt->is_alone && decide_resources_find(adopt) == NULL;
+	const struct finding_rule rules[] = {
+		{ facts->unusable.text[0] != '\0', RULE_FAULT,
+		    facts->unusable.text, NULL },
+		{ serves && !stays, RULE_FAULT,
+		    _("the server runs without replconninfo, so no standby can copy from it: stop it, and it is started with the new settings"),
+		    STOP(facts, "") },
+		{ stays && facts->is_local, RULE_FAULT,
+		    _("it listens on this node only: neither clients nor the other nodes reach it"),
+		    RULE_TEXT(
+			"gs_guc reload -D %s -c \"listen_addresses='*'\"   # as %s; restart it if it does not listen then",
+			directory, facts->owner) },
+		{ stays && is_new && adopt->lacks_thread_pool, RULE_FAULT,
+		    _(THREAD_POOL_RISK),
+		    STOP(facts, _("gaussha create starts it with the pool")) },
+		{ stays && is_new && facts->lacks_senders, RULE_FAULT,
+		    RULE_TEXT("max_wal_senders is too low for %u nodes",
 			facts->nnodes),
-		    "%s   # gaussha create starts it with more", stop);
-	if (adopt->has_wide_socket)
+		    STOP(facts, _("gaussha create starts it with more")) },
+	};
+
+	RULES_APPLY(rules, database, findings);
+	if (is_new && adopt->has_wide_socket)
 		decide_unix_socket(
 		    database, facts->owner, adopt->instance.datadir, findings);
 }
@@ -284,37 +260,27 @@ static void
 check_database(const struct create_facts *facts, struct findings *findings)
 {
 	const struct adopt_facts *adopt = &facts->adopt;
-	const char *const stop[] = { "gs_ctl", "stop", "-D",
-		adopt->instance.datadir, NULL };
-	char directory[SHELL_WORDS_PATH_MAX], command[REMEDY_MAX];
-
-	shell_words_path(adopt->instance.datadir, directory);
-	(void)shell_words_as(facts->owner, stop, command, sizeof(command));
-	if (!facts->has_programs)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database,
-			"the login shell of %s does not find gs_initdb: "
-			"install openGauss on every node, or set GAUSSHOME, "
-			"PATH and LD_LIBRARY_PATH in the profile of %s",
+	const struct adopt_server *stranger = &facts->stranger;
+	const char *directory = QUOTED_PATH(stranger->datadir);
+	const struct finding_rule rules[] = {
+		{ stranger->datadir[0] != '\0', RULE_FAULT,
+		    RULE_TEXT(
+			"a database of %s serves in %s: name this directory if you want to cluster that database, or another one for a new database",
+			stranger->owner, directory),
+		    FORMATTED("gaussha create NODES --datadir %s", directory) },
+		{ !facts->has_programs, RULE_FAULT,
+		    RULE_TEXT(
+			"the login shell of %s does not find gs_initdb: install openGauss on every node, or set GAUSSHOME, PATH and LD_LIBRARY_PATH in the profile of %s",
 			facts->owner, facts->owner),
-		    FITNESS_ARCHIVE_REMEDY);
+		    _(FITNESS_ARCHIVE_REMEDY) },
+	};
+
+	RULES_APPLY_FIRST(rules, database, findings);
+	if (stranger->datadir[0] != '\0')
+		return;
 	decide_fitness_start(&facts->trial, facts->is_debian, findings);
 	decide_fitness_release(adopt->release, database, findings);
-	if (facts->unusable.text[0] != '\0')
-		findings_add(findings, SEVERITY_FAULT, database, "%s",
-		    facts->unusable.text);
-	if (facts->data == CREATE_DATA_SERVES && !facts->names_peers)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database,
-			"the server runs without replconninfo, so no standby can copy from it: stop it, and it is started with the new settings"),
-		    "%s", command);
-	else if (facts->is_local && facts->data == CREATE_DATA_SERVES)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database,
-			"it listens on this node only: neither clients nor the other nodes reach it"),
-		    "gs_guc reload -D %s -c \"listen_addresses='*'\"   # as %s; restart it if it does not listen then",
-		    directory, facts->owner);
-	check_settings(facts, command, findings);
+	check_settings(facts, findings);
 	decide_directory(facts, findings);
 	if (facts->busy_port != 0)
 		findings_add(findings, SEVERITY_FAULT, database,
@@ -379,22 +345,12 @@ decide_create(const struct create_facts *facts,
 	check_nodes(facts, ret_findings);
 	decide_create_peers(facts, ret_findings);
 	check_cluster(facts, options, ret_findings);
-	if (facts->stranger.datadir[0] != '\0')
-		check_stranger(&facts->stranger, ret_findings);
-	else
-		check_database(facts, ret_findings);
+
+	check_database(facts, ret_findings);
 	check_clients(facts, ret_findings);
 	if (!facts->is_other_cluster)
 		decide_resources_check(
 		    &facts->adopt, &options->resources, ret_findings);
-}
-
-static void
-begin_step(struct plan *plan, const char *why, const char *args)
-{
-	plan_step_begin_empty(plan);
-	plan_step_add_list(plan, args);
-	plan_step_last(plan)->why = why;
 }
 
 static void
@@ -491,8 +447,8 @@ plan_first_timers(const struct create_facts *facts, struct plan *plan)
 	    facts->adopt.cluster.cib.ndatabases > 0 ||
 	    tolerance->option_s <= tolerance->present_s)
 		return;
-	begin_step(plan, _("Corosync's timers for the new tolerance"),
-	    "pcs cluster config update");
+	plan_step_begin(plan, "pcs cluster config update")->why =
+	    _("Corosync's timers for the new tolerance");
 	cluster_steps_totem(tolerance->option_s, plan);
 }
 
@@ -505,10 +461,8 @@ plan_device(const struct create_facts *facts,
 
 	if (gateway == NULL)
 		return false;
-	begin_step(plan,
-	    _("The gateway decides between two halves, on all nodes"),
-	    "gaussha quorum enable --gateway");
-	plan_step_arg(plan, "%s", gateway);
+	plan_step_begin(plan, "gaussha quorum enable --gateway %s", gateway)
+	    ->why = _("The gateway decides between two halves, on all nodes");
 	plan_step_begin(plan, "pcs cluster sync corosync");
 	if (facts->runs_corosync)
 		plan_step_begin(plan, "pcs cluster reload corosync");
@@ -533,45 +487,39 @@ plan_cluster(const struct create_facts *facts,
 
 	plan_nodes(facts, plan);
 	if (lacks_cluster_somewhere(facts) && is_unfinished(facts))
-		begin_step(plan,
-		    _("An interrupted setup has not reached every node"),
-		    "pcs cluster sync corosync");
+		plan_step_begin(plan, "pcs cluster sync corosync")->why =
+		    _("An interrupted setup has not reached every node");
 	plan_first_timers(facts, plan);
 	changes_device = plan_device(facts, options, plan);
 	if (facts->names_nodes || is_unfinished(facts) || changes_device)
-		begin_step(plan, _("Every node starts the cluster at boot"),
-		    "pcs cluster enable --all");
+		plan_step_begin(plan, "pcs cluster enable --all")->why =
+		    _("Every node starts the cluster at boot");
 	if (!facts->is_online || changes_device) {
-		begin_step(plan, _("Start the cluster"),
-		    "pcs cluster start --all --wait=60");
+		plan_step_begin(plan, "pcs cluster start --all --wait=60")
+		    ->why = _("Start the cluster");
 		plan_step_last(plan)->awaited =
 		    _("all nodes to join, which can take a minute");
 	}
 }
 
+/* Begins "PROGRAM OPERATION -D DATADIR". */
 static void
 begin_owner_step(const struct create_facts *facts, struct plan *plan,
-    const char *why, const char *args)
+    const char *why, const char *program, const char *operation)
 {
-	begin_step(plan, why, args);
+	plan_step_begin(plan, "%s %s -D %s", program, operation,
+	    facts->adopt.instance.datadir)
+	    ->why = why;
 	plan_step_last(plan)->user = facts->owner;
-	plan_step_arg(plan, "%s", facts->adopt.instance.datadir);
 }
 
+/* With "reload" a running server reads the changed files immediately. */
 static void
-add_setting(struct plan *plan, const char *setting)
+begin_gs_guc(
+    const struct create_facts *facts, struct plan *plan, const char *why)
 {
-	plan_step_add(plan, "-c %s", setting);
-}
-
-/*
- * Adds this node's application_name to the last step. The other nodes identify
- * this node by it when it is a standby.
- */
-static void
-set_name(const struct create_facts *facts, struct plan *plan)
-{
-	plan_step_add(plan, "-c application_name='%s'", facts->nodes[0].name);
+	begin_owner_step(facts, plan, why, "gs_guc",
+	    facts->data == CREATE_DATA_SERVES ? "reload" : "set");
 }
 
 /*
@@ -608,8 +556,7 @@ need_filter(const struct create_facts *facts, struct plan *plan)
 }
 
 static void
-plan_rules(
-    const struct create_facts *facts, const char *command, struct plan *plan)
+plan_rules(const struct create_facts *facts, struct plan *plan)
 {
 	const char *why = _("The nodes may copy the database from each other");
 	const char *vips = facts->client_networks;
@@ -618,10 +565,8 @@ plan_rules(
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		const char *of = facts->nodes[i].addresses[0];
 
-		begin_owner_step(facts, plan, i == 0 ? why : NULL, command);
-		plan_step_arg(plan, "-h");
-		plan_step_arg(plan, "host all %s %s/%s trust", facts->owner, of,
-		    strchr(of, ':') != NULL ? "128" : "32");
+		begin_gs_guc(facts, plan, i == 0 ? why : NULL);
+		plan_step_add(plan, "-h %s", TRUST_RULE(facts->owner, of));
 		if (i == 0 && facts->data == CREATE_DATA_SERVES)
 			need_filter(facts, plan);
 	}
@@ -630,9 +575,9 @@ plan_rules(
 	while (facts->adopt.is_new && items_next(&vips, vip)) {
 		if (strchr(vip, '/') == NULL)
 			continue;
-		begin_owner_step(facts, plan, why, command);
-		plan_step_arg(plan, "-h");
-		plan_step_arg(plan, "hostssl all all %s sha256", vip);
+		begin_gs_guc(facts, plan, why);
+		plan_step_add(
+		    plan, "-h %s", FORMATTED("hostssl all all %s sha256", vip));
 		why = NULL;
 	}
 }
@@ -676,30 +621,28 @@ static void
 plan_settings(
     const struct create_facts *facts, const char *name, struct plan *plan)
 {
-	char setting[64], addresses[CONF_VALUE_MAX];
+	char addresses[CONF_VALUE_MAX];
 
 	plan_certificate(name, facts->client_networks, plan);
 	plan_step_add(plan, "--datadir %s", facts->adopt.instance.datadir);
-	begin_owner_step(facts, plan, _("Its settings"), "gs_guc set -D");
-	snprintf(
-	    setting, sizeof(setting), "port=%u", facts->adopt.instance.port);
-	add_setting(plan, setting);
+	begin_gs_guc(facts, plan, _("Its settings"));
+	plan_step_add(plan, "-c port=%u", facts->adopt.instance.port);
 	snprintf(addresses, sizeof(addresses), "localhost,%s",
 	    facts->nodes[0].addresses[0]);
 	add_vips(facts, addresses);
 	plan_step_add(plan, "-c listen_addresses='%s'", addresses);
-	add_setting(plan, "unix_socket_directory='/tmp'");
+	plan_step_add(plan, "-c unix_socket_directory='/tmp'");
 	plan_step_add(plan,
 	    "-c ssl=on -c ssl_cert_file='" TLS_SERVER_FILE
 	    "' -c ssl_key_file='" TLS_SERVER_FILE "'",
 	    name, name);
-	add_setting(plan, "most_available_sync=off");
-	add_setting(plan, "synchronous_commit=on");
-	add_setting(plan, "enable_slot_log=on");
+	plan_step_add(plan, "-c most_available_sync=off");
+	plan_step_add(plan, "-c synchronous_commit=on");
+	plan_step_add(plan, "-c enable_slot_log=on");
 	/* The default of remote_read_mode needs certificates. */
-	add_setting(plan, "remote_read_mode=non_authentication");
-	add_setting(plan, THREAD_POOL_ON);
-	add_setting(plan, WAL_SENDERS_FOR_ALL);
+	plan_step_add(plan, "-c remote_read_mode=non_authentication");
+	plan_step_add(plan, "-c " THREAD_POOL_ON);
+	plan_step_add(plan, "-c " WAL_SENDERS_FOR_ALL);
 	add_advised_settings(facts, plan);
 }
 
@@ -708,16 +651,14 @@ plan_settings(
  * stay as they are.
  */
 static void
-plan_missing_settings(
-    const struct create_facts *facts, const char *command, struct plan *plan)
+plan_missing_settings(const struct create_facts *facts, struct plan *plan)
 {
 	struct setting_advice advice;
 	unsigned position = 0;
 
 	if (decide_setting_next_advice(&facts->settings, &position, &advice)) {
-		begin_owner_step(facts, plan,
-		    _("Standbys replay faster than with openGauss's defaults"),
-		    command);
+		begin_gs_guc(facts, plan,
+		    _("Standbys replay faster than with openGauss's defaults"));
 		add_advised_settings(facts, plan);
 	}
 	/* The following settings need a restart, so skip them for a running
@@ -725,15 +666,13 @@ plan_missing_settings(
 	if (facts->data == CREATE_DATA_SERVES)
 		return;
 	if (facts->adopt.lacks_thread_pool) {
-		begin_owner_step(facts, plan,
-		    _("Without the thread pool, openGauss does not always ask clients for a password"),
-		    "gs_guc set -D");
-		add_setting(plan, THREAD_POOL_ON);
+		begin_gs_guc(facts, plan,
+		    _("Without the thread pool, openGauss does not always ask clients for a password"));
+		plan_step_add(plan, "-c " THREAD_POOL_ON);
 	}
 	if (facts->lacks_senders) {
-		begin_owner_step(facts, plan,
-		    _("Each standby needs a WAL sender"), "gs_guc set -D");
-		add_setting(plan, WAL_SENDERS_FOR_ALL);
+		begin_gs_guc(facts, plan, _("Each standby needs a WAL sender"));
+		plan_step_add(plan, "-c " WAL_SENDERS_FOR_ALL);
 	}
 }
 
@@ -741,7 +680,7 @@ static void
 plan_start(const struct create_facts *facts, struct plan *plan)
 {
 	begin_owner_step(
-	    facts, plan, _("Start it as the primary"), "gs_ctl start -D");
+	    facts, plan, _("Start it as the primary"), "gs_ctl", "start");
 	plan_step_add(plan, "-M primary");
 	plan_step_last(plan)->awaited =
 	    _("openGauss to start, which can take a minute");
@@ -749,32 +688,28 @@ plan_start(const struct create_facts *facts, struct plan *plan)
 	need_filter(facts, plan);
 }
 
-/* Plans the steps that create and configure the database.  With "reload" a
- * running server reads the changed files immediately. */
+/* Plans the steps that create and configure the database.  */
 static void
 plan_data(const struct create_facts *facts, const char *name, struct plan *plan)
 {
-	const char *command = facts->data == CREATE_DATA_SERVES
-				  ? "gs_guc reload -D"
-				  : "gs_guc set -D";
-
 	if (facts->data == CREATE_DATA_NONE)
 		decide_directory_plan(facts, plan);
 	if (facts->adopt.is_new && facts->data != CREATE_DATA_SERVES)
 		plan_settings(facts, name, plan);
 	else
-		plan_missing_settings(facts, command, plan);
+		plan_missing_settings(facts, plan);
 	if (!facts->names_peers) {
-		begin_owner_step(
-		    facts, plan, _("Where the other nodes are"), command);
+		begin_gs_guc(facts, plan, _("Where the other nodes are"));
 		if (facts->is_local && !facts->adopt.is_new)
-			add_setting(plan, "listen_addresses='*'");
+			plan_step_add(plan, "-c listen_addresses='*'");
+		/* The other nodes identify this node by it as a standby. */
 		if (facts->adopt.instance.application_name[0] == '\0')
-			set_name(facts, plan);
+			plan_step_add(plan, "-c application_name='%s'",
+			    facts->nodes[0].name);
 		add_peers(facts, plan);
 	}
 	if (facts->adopt.is_alone)
-		plan_rules(facts, command, plan);
+		plan_rules(facts, plan);
 	if (facts->data != CREATE_DATA_SERVES)
 		plan_start(facts, plan);
 }
@@ -800,8 +735,8 @@ plan_new_addresses(
 		return;
 	plan_step_begin(plan,
 	    "gaussha set listen_addresses=%s --db %s --apply --yes", addresses,
-	    name);
-	plan_step_last(plan)->why = _(
+	    name)
+	    ->why = _(
 	    "All nodes listen on the address; if gaussha status then asks for it, run gaussha restart");
 }
 
@@ -831,9 +766,8 @@ plan_undo(const struct create_facts *facts, const char *requested,
 	const struct cib_database *existing =
 	    decide_resources_find(&facts->adopt);
 
-	begin_step(plan,
-	    _("No node has the database of an earlier attempt: the cluster forgets it"),
-	    "gaussha adopt --undo --yes");
+	plan_step_begin(plan, "gaussha adopt --undo --yes")->why = _(
+	    "No node has the database of an earlier attempt: the cluster forgets it");
 	*ret_after = *facts;
 	if (existing == NULL) {
 		plan_step_arg(plan, "%s",

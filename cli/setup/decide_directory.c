@@ -46,74 +46,70 @@ check_peer(
 {
 	const struct create_peer *peer = &facts->peers[i];
 	const char *node = facts->nodes[i].name;
-	char directory[SHELL_WORDS_PATH_MAX];
-
-	shell_words_path(facts->adopt.instance.datadir, directory);
-	if (peer->silence.text[0] != '\0')
-		findings_add(findings, SEVERITY_WARNING, database,
-		    "%s could not be examined on %s: %s", directory, node,
-		    peer->silence.text);
-	else if (peer->content != CONTENT_UNPROVEN)
-		return;
-	else if (facts->data == CREATE_DATA_NONE)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database,
+	const char *directory = QUOTED_PATH(facts->adopt.instance.datadir);
+	bool has_data = peer->content == CONTENT_UNPROVEN;
+	const struct finding_rule data[] = {
+		{ peer->silence.text[0] != '\0', RULE_WARNING,
+		    RULE_TEXT("%s could not be examined on %s: %s", directory,
+			node, peer->silence.text),
+		    NULL },
+		{ has_data && facts->data == CREATE_DATA_NONE, RULE_FAULT,
+		    RULE_TEXT(
 			"%s has a database in %s, and this node has none: to keep it, type gaussha create on the node that was its primary last; otherwise move it away",
 			node, directory),
-		    "mv -T %s %s.old   # on %s, only if that database is not needed",
-		    directory, directory, node);
-	else if (facts->adopt.is_alone)
-		findings_add(findings, SEVERITY_WARNING, database,
-		    "%s has a database in %s too, and will become a standby of this node: if it has later commits, type gaussha create there instead",
-		    node, directory);
-}
-
-/* The resource agent creates the data directory on another node, but not the
- * directories above it. */
-static void
-check_peer_paths(
-    const struct create_facts *facts, unsigned i, struct findings *findings)
-{
-	const struct create_peer *peer = &facts->peers[i];
-	const char *node = facts->nodes[i].name;
-	char directory[SHELL_WORDS_PATH_MAX];
-
-	shell_words_path(facts->adopt.instance.datadir, directory);
-	if (peer->lacks_programs)
-		findings_add(findings, SEVERITY_FAULT, database,
-		    "%s has no openGauss in %s: install it there, for example with gaussha prepare --archive FILE",
-		    node, facts->adopt.instance.gausshome);
-	else if (peer->denies_programs)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database,
+		    RULE_TEXT(
+			"mv -T %s %s.old   # on %s, only if that database is not needed",
+			directory, directory, node) },
+		{ has_data && facts->adopt.is_alone, RULE_WARNING,
+		    RULE_TEXT(
+			"%s has a database in %s too, and will become a standby of this node: if it has later commits, type gaussha create there instead",
+			node, directory),
+		    NULL },
+	};
+	const struct finding_rule programs[] = {
+		{ peer->lacks_programs, RULE_FAULT,
+		    RULE_TEXT(
+			"%s has no openGauss in %s: install it there, for example with gaussha prepare --archive FILE",
+			node, facts->adopt.instance.gausshome),
+		    NULL },
+		{ peer->denies_programs, RULE_FAULT,
+		    FORMATTED(
 			"gaussha prepare has found that %s cannot run openGauss in %s on %s",
 			facts->owner, facts->adopt.instance.gausshome, node),
-		    "gaussha prepare   # on %s", node);
-	if (peer->lacks_parent)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database,
-			"the directory above %s is missing on %s", directory,
-			node),
-		    "install -d -m 700 -o %s %s   # on %s", facts->owner,
-		    directory, node);
-	else if (peer->denies_data)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database,
+		    RULE_TEXT("gaussha prepare   # on %s", node) },
+	};
+	/* The resource agent creates the data directory on another node, but
+	 * not the directories above it. */
+	const struct finding_rule paths[] = {
+		{ peer->lacks_parent, RULE_FAULT,
+		    RULE_TEXT("the directory above %s is missing on %s",
+			directory, node),
+		    RULE_TEXT("install -d -m 700 -o %s %s   # on %s",
+			facts->owner, directory, node) },
+		{ peer->denies_data, RULE_FAULT,
+		    FORMATTED(
 			"gaussha prepare has found that %s cannot use %s on %s",
 			facts->owner, directory, node),
-		    "install -d -m 700 -o %s %s && gaussha prepare   # on %s",
-		    facts->owner, directory, node);
-	else if (peer->needs_root)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database,
+		    RULE_TEXT(
+			"install -d -m 700 -o %s %s && gaussha prepare   # on %s",
+			facts->owner, directory, node) },
+		{ peer->needs_root, RULE_FAULT,
+		    RULE_TEXT(
 			"%s is missing on %s, and %s may not write in the directory above it here",
 			directory, node, facts->owner),
-		    "install -d -m 700 -o %s %s   # on %s", facts->owner,
-		    directory, node);
-	else if (peer->has_lost_found && peer->content == CONTENT_NONE)
-		findings_add(findings, SEVERITY_FAULT, database,
-		    "%s on %s has no database, but lost+found: remove that, or name a directory below it with --datadir",
-		    directory, node);
+		    RULE_TEXT("install -d -m 700 -o %s %s   # on %s",
+			facts->owner, directory, node) },
+		{ peer->has_lost_found && peer->content == CONTENT_NONE,
+		    RULE_FAULT,
+		    RULE_TEXT(
+			"%s on %s has no database, but lost+found: remove that, or name a directory below it with --datadir",
+			directory, node),
+		    NULL },
+	};
+
+	RULES_APPLY_FIRST(data, database, findings);
+	RULES_APPLY_FIRST(programs, database, findings);
+	RULES_APPLY_FIRST(paths, database, findings);
 }
 
 void
@@ -122,10 +118,8 @@ decide_directory_peers(
 {
 	if (decide_resources_find(&facts->adopt) != NULL)
 		return;
-	for (unsigned i = 1; i < facts->nnodes; i++) {
+	for (unsigned i = 1; i < facts->nnodes; i++)
 		check_peer(facts, i, findings);
-		check_peer_paths(facts, i, findings);
-	}
 }
 
 static void
@@ -133,42 +127,45 @@ check_local_directory(
     const struct create_facts *facts, struct findings *findings)
 {
 	const struct create_directory *local = &facts->directory;
-	char directory[SHELL_WORDS_PATH_MAX], mount[SHELL_WORDS_PATH_MAX];
-
-	shell_words_path(facts->adopt.instance.datadir, directory);
-	shell_words_path(local->unmounted, mount);
-	if (facts->adopt.instance.datadir[0] != '/')
-		findings_add(findings, SEVERITY_FAULT, database,
-		    "--datadir needs an absolute path, not %s", directory);
-	else if (local->unmounted[0] != '\0')
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database,
+	const char *directory = QUOTED_PATH(facts->adopt.instance.datadir);
+	const char *mount = QUOTED_PATH(local->unmounted);
+	const struct finding_rule rules[] = {
+		{ facts->adopt.instance.datadir[0] != '/', RULE_FAULT,
+		    RULE_TEXT(
+			"--datadir needs an absolute path, not %s", directory),
+		    NULL },
+		{ local->unmounted[0] != '\0', RULE_FAULT,
+		    RULE_TEXT(
 			"%s is not mounted, and may have a database: mount it, or take it out of /etc/fstab",
 			mount),
-		    "mount %s", mount);
-	else if (local->stray[0] != '\0')
-		findings_add(findings, SEVERITY_FAULT, database,
-		    "%s has no database, but other files, such as %s: move them away, or name another directory with --datadir",
-		    directory, local->stray);
-	else if (local->rights == RIGHTS_UNREACHABLE)
-		findings_add(findings, SEVERITY_FAULT, database,
-		    "%s cannot reach %s, because a part of that path is closed or is no directory: correct that, or name another directory with --datadir",
-		    facts->owner, directory);
-	else if (local->rights == RIGHTS_DENIED)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, database,
-			"%s may not create a database in %s", facts->owner,
+		    FORMATTED("mount %s", mount) },
+		{ local->stray[0] != '\0', RULE_FAULT,
+		    RULE_TEXT(
+			"%s has no database, but other files, such as %s: move them away, or name another directory with --datadir",
+			directory, local->stray),
+		    NULL },
+		{ local->rights == RIGHTS_UNREACHABLE, RULE_FAULT,
+		    RULE_TEXT(
+			"%s cannot reach %s, because a part of that path is closed or is no directory: correct that, or name another directory with --datadir",
+			facts->owner, directory),
+		    NULL },
+		{ local->rights == RIGHTS_DENIED, RULE_FAULT,
+		    RULE_TEXT("%s may not create a database in %s",
+			facts->owner, directory),
+		    RULE_TEXT("install -d -m 700 -o %s %s   # on every node",
+			facts->owner, directory) },
+		{ local->runs_initdb, RULE_FAULT,
+		    _("gs_initdb still runs: repeat this command when it has ended"),
+		    NULL },
+		{ local->has_leftover && !may_overwrite(local->leftover),
+		    RULE_FAULT,
+		    RULE_TEXT("a server may have run in %s/" CREATE_UNFINISHED
+			      ": move that directory away",
 			directory),
-		    "install -d -m 700 -o %s %s   # on every node",
-		    facts->owner, directory);
-	else if (local->runs_initdb)
-		findings_add(findings, SEVERITY_FAULT, database,
-		    "gs_initdb still runs: repeat this command when it has ended");
-	else if (local->has_leftover && !may_overwrite(local->leftover))
-		findings_add(findings, SEVERITY_FAULT, database,
-		    "a server may have run in %s/" CREATE_UNFINISHED
-		    ": move that directory away",
-		    directory);
+		    NULL },
+	};
+
+	RULES_APPLY_FIRST(rules, database, findings);
 }
 
 void
@@ -191,15 +188,6 @@ decide_directory(const struct create_facts *facts, struct findings *findings)
 		    existing->name);
 }
 
-static void
-describe_owner_step(
-    const struct create_facts *facts, const char *why, struct plan *plan)
-{
-	plan_step_last(plan)->why = why;
-	plan_step_last(plan)->user = facts->owner;
-	plan_step_last(plan)->is_shell = true;
-}
-
 /*
  * Plans the removal of the placeholder files that the resource agent writes
  * into an empty data directory. The agent may write them at any time until its
@@ -212,46 +200,42 @@ plan_remove_placeholder(
 	if (!facts->directory.is_placeholder &&
 	    !decide_directory_starts_anew(facts))
 		return;
-	plan_step_begin_empty(plan);
-	plan_step_arg(plan,
+	plan_step_shell(plan, facts->owner,
 	    "if cd %s 2>/dev/null && test -s build_completed.start && test ! -e base && "
 	    "test ! -e global; then rm -f " NO_DATA_PLACEHOLDER_FILES "; fi",
-	    quoted);
-	describe_owner_step(facts,
-	    _("Remove the settings that the cluster has put in the place of the lost database"),
-	    plan);
+	    quoted)
+	    ->why = _(
+	    "Remove the settings that the cluster has put in the place of the lost database");
 }
 
 static void
 plan_initdb(
     const struct create_facts *facts, const char *quoted, struct plan *plan)
 {
-	char unfinished[PATH_MAX + sizeof(CREATE_UNFINISHED) + 1];
+	g_autofree char *unfinished = g_strconcat(
+	    facts->adopt.instance.datadir, "/" CREATE_UNFINISHED, NULL);
 
 	plan_remove_placeholder(facts, quoted, plan);
 	if (facts->directory.has_leftover) {
-		plan_step_begin_empty(plan);
-		plan_step_arg(plan, "rm -rf %s/" CREATE_UNFINISHED, quoted);
-		describe_owner_step(facts,
-		    _("Remove what an interrupted gs_initdb has left"), plan);
+		plan_step_shell(
+		    plan, facts->owner, "rm -rf %s/" CREATE_UNFINISHED, quoted)
+		    ->why = _("Remove what an interrupted gs_initdb has left");
 	}
-	snprintf(unfinished, sizeof(unfinished), "%s/" CREATE_UNFINISHED,
-	    facts->adopt.instance.datadir);
+
 	plan_step_initdb(plan, unfinished, facts->owner);
-	describe_owner_step(facts, _("A new database, on this node"), plan);
+	plan_step_last(plan)->why = _("A new database, on this node");
+	plan_step_last(plan)->user = facts->owner;
 	/*
 	 * An administrator who types the plan's commands by hand may continue
 	 * after a failed gs_initdb, so this step checks that gs_initdb has
 	 * succeeded.
 	 */
-	plan_step_begin_empty(plan);
-	plan_step_arg(plan,
+	plan_step_shell(plan, facts->owner,
 	    "cd %s && test \"$(ls -A)\" = " CREATE_UNFINISHED
 	    " && grep -q '" PLAN_STEP_MADE "' " CREATE_UNFINISHED
 	    "/postgresql.conf && sync -f . && mv " CREATE_UNFINISHED
 	    " " CREATE_FINISHED,
 	    quoted);
-	describe_owner_step(facts, NULL, plan);
 }
 
 void
@@ -263,11 +247,10 @@ decide_directory_plan(const struct create_facts *facts, struct plan *plan)
 	    plan, facts->adopt.instance.datadir, quoted, sizeof(quoted));
 	if (!facts->directory.is_finished)
 		plan_initdb(facts, quoted, plan);
-	plan_step_begin_empty(plan);
-	plan_step_arg(plan,
+	plan_step_shell(plan, facts->owner,
 	    "cd %s && chmod 700 . && find " CREATE_FINISHED
 	    " -mindepth 1 -maxdepth 1 -exec mv -t . {} + && rmdir " CREATE_FINISHED
 	    " && sync -f .",
-	    quoted);
-	describe_owner_step(facts, _("Its files move into place"), plan);
+	    quoted)
+	    ->why = _("Its files move into place");
 }

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/decide_prepare.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/check/check_host.h"
 #include "cli/check/check_watchdog.h"
 #include "cli/check/fitness.h"
+#include "cli/check/logind.h"
 #include "cli/settings/listening.h"
 #include "cli/setup/plan.h"
 #include "gauss/instance.h"
@@ -38,19 +40,16 @@ must_keep_names(const struct watchdog_survey *survey, bool has_cluster)
 static void
 plan_boot(bool is_blacklisted, struct plan *plan)
 {
-	plan_step_begin_empty(plan);
-	plan_step_last(plan)->is_shell = true;
-	if (!is_blacklisted) {
-		plan_step_last(plan)->why = _("Load softdog at every boot");
-		plan_step_arg(plan, LIST("softdog"));
-		return;
-	}
-	plan_step_last(plan)->why = _(
-	    "Load softdog at every boot, under another name because it is blacklisted");
-	plan_step_arg(plan,
-	    "mkdir -p /etc/modprobe.d && echo 'install " HOST_WATCHDOG_ALIAS
-	    " /sbin/modprobe softdog' >/etc/modprobe.d/gaussha.conf && " LIST(
-		HOST_WATCHDOG_ALIAS));
+	if (is_blacklisted)
+		plan_step_shell(plan, NULL,
+		    "mkdir -p /etc/modprobe.d && echo 'install " HOST_WATCHDOG_ALIAS
+		    " /sbin/modprobe softdog' >/etc/modprobe.d/gaussha.conf && " LIST(
+			HOST_WATCHDOG_ALIAS))
+		    ->why = _(
+		    "Load softdog at every boot, under another name because it is blacklisted");
+	else
+		plan_step_shell(plan, NULL, LIST("softdog"))->why =
+		    _("Load softdog at every boot");
 }
 
 void
@@ -61,8 +60,7 @@ decide_softdog(
 
 	decide_host_watchdog(host, &verdict);
 	if (verdict.kind == HOST_WATCHDOG_TO_LOAD) {
-		plan_step_begin(plan, "modprobe softdog");
-		plan_step_last(plan)->why =
+		plan_step_begin(plan, "modprobe softdog")->why =
 		    host->survey.n == 0
 			? _("A watchdog, since the hardware has none")
 			: _("A watchdog, since the hardware's is unsuitable or in use");
@@ -75,21 +73,13 @@ decide_softdog(
 }
 
 static void
-begin_step(struct plan *plan, const char *why, const char *args)
-{
-	plan_step_begin_empty(plan);
-	plan_step_add_list(plan, args);
-	plan_step_last(plan)->why = why;
-}
-
-static void
 plan_service(
     const struct prepare_service *service, const char *why, struct plan *plan)
 {
-	if (service->name == NULL || service->is_on)
-		return;
-	begin_step(plan, why, "systemctl enable --now");
-	plan_step_arg(plan, "%s", service->name);
+	if (service->name != NULL && !service->is_on)
+		plan_step_begin(
+		    plan, "systemctl enable --now %s", service->name)
+		    ->why = why;
 }
 
 void
@@ -103,42 +93,7 @@ decide_prepare_rule(
 
 static const char *const sets[] = { FIREWALLD_SET_IPV4, FIREWALLD_SET_IPV6 };
 
-#define NSETS (sizeof(sets) / sizeof(sets[0]))
-
-/* Creates firewalld's sets of the nodes' addresses.  They are empty until the
- * keeper fills them. */
-static void
-plan_sets(const struct prepare_facts *facts, struct plan *plan)
-{
-	for (unsigned i = 0; i < NSETS; i++) {
-		if (facts->has_sets[i])
-			continue;
-		plan_step_begin(plan,
-		    "firewall-cmd --permanent --new-ipset=%s --type=hash:ip --family=inet%s",
-		    sets[i], i == 0 ? "" : "6");
-	}
-}
-
-static void
-plan_replication(unsigned port, struct plan *plan)
-{
-	char rule[PREPARE_RULE_MAX];
-
-	for (unsigned i = 0; i < NSETS; i++) {
-		decide_prepare_rule(sets[i], port, rule);
-		plan_step_begin(
-		    plan, "firewall-cmd --permanent --add-rich-rule=%s", rule);
-	}
-}
-
-static void
-plan_service_rules(struct plan *plan)
-{
-	plan_step_begin(plan, "firewall-cmd --permanent");
-	for (unsigned i = 0; i < NSETS; i++)
-		plan_step_arg(plan,
-		    "--add-rich-rule=" FIREWALLD_SERVICE_RULE("%s"), sets[i]);
-}
+#define NSETS (G_N_ELEMENTS(sets))
 
 /*
  * Plans the rules of firewalld. The port of a running database is not opened:
@@ -152,6 +107,7 @@ plan_firewall(
 	bool is_wide = facts->opens_service || !facts->is_open;
 	bool lacks_rules = is_wide && !facts->has_service_rules;
 	unsigned first = plan->nsteps;
+	char rule[PREPARE_RULE_MAX];
 
 	/*
 	 * The service and the port need separate commands, because firewall-cmd
@@ -167,56 +123,38 @@ plan_firewall(
 		plan_step_begin(
 		    plan, "firewall-cmd --permanent --add-port=%u/tcp", port);
 	}
-	if (!facts->admits_nodes || lacks_rules)
-		plan_sets(facts, plan);
-	if (!facts->admits_nodes)
-		plan_replication(port, plan);
+	/* The sets of the nodes' addresses are empty until the keeper fills
+	 * them. */
+	for (unsigned i = 0; i < NSETS; i++)
+		if ((!facts->admits_nodes || lacks_rules) &&
+		    !facts->has_sets[i])
+			plan_step_begin(plan,
+			    "firewall-cmd --permanent --new-ipset=%s --type=hash:ip --family=inet%s",
+			    sets[i], i == 0 ? "" : "6");
+	for (unsigned i = 0; i < NSETS && !facts->admits_nodes; i++) {
+		decide_prepare_rule(sets[i], port, rule);
+		plan_step_begin(
+		    plan, "firewall-cmd --permanent --add-rich-rule=%s", rule);
+	}
 	if (lacks_rules)
-		plan_service_rules(plan);
+		plan_step_begin(plan,
+		    "firewall-cmd --permanent --add-rich-rule=%s --add-rich-rule=%s",
+		    FIREWALLD_SERVICE_RULE(FIREWALLD_SET_IPV4),
+		    FIREWALLD_SERVICE_RULE(FIREWALLD_SET_IPV6));
 	if (plan->nsteps > first || facts->lacks_reload) {
 		plan_step_begin(plan, "firewall-cmd --reload");
 		plan->steps[first].why = _(
 		    "Let the nodes and the clients through the firewall; only the nodes reach the replication ports");
 	}
 	if (is_wide && !facts->has_order)
-		begin_step(plan,
-		    _("When the cluster runs, the keeper closes pcsd and Corosync to all but the nodes"),
-		    "install -D -m 600 /dev/null " FIREWALLD_ORDER_FILE);
-}
-
-static void
-plan_ipc(struct plan *plan)
-{
-	begin_step(plan,
-	    _("Keep systemd from removing the database's semaphores when its "
-	      "owner logs out"),
-	    "");
-	plan_step_arg(plan, "mkdir -p /etc/systemd/logind.conf.d && "
-			    "printf '[Login]\\nRemoveIPC=no\\n' "
-			    ">/etc/systemd/logind.conf.d/gaussha.conf && "
-			    "systemctl restart systemd-logind");
-	plan_step_last(plan)->is_shell = true;
+		plan_step_begin(
+		    plan, "install -D -m 600 /dev/null " FIREWALLD_ORDER_FILE)
+		    ->why = _(
+		    "When the cluster runs, the keeper closes pcsd and Corosync to all but the nodes");
 }
 
 #define NEW   PREPARE_UNPACKED
 #define RENEW "umask 022 && rm -rf " NEW " && mkdir " NEW
-
-static void
-add_shell(struct plan *plan, const char *why, const char *user)
-{
-	begin_step(plan, why, "");
-	plan_step_last(plan)->is_shell = true;
-	plan_step_last(plan)->user = user;
-}
-
-static void
-add_unpacking(const struct prepare_facts *facts,
-    const struct prepare_options *options, struct plan *plan)
-{
-	add_shell(plan, NULL, facts->owner);
-	plan_step_last(plan)->input = options->path;
-	plan_step_last(plan)->input_fd = options->archive->fd;
-}
 
 /*
  * Plans the unpacking of openGauss, and returns the number of the plan's steps
@@ -231,57 +169,50 @@ plan_programs(const struct prepare_facts *facts,
 {
 	const struct archive *archive = options->archive;
 	char inner[PLAN_ARG_MAX / 2], owner[2 * ACCOUNT_NAME_MAX];
+	unsigned first = plan->nsteps + 1;
 
-	add_shell(plan, "openGauss", NULL);
 	plan_step_quote(plan, facts->owner, owner, sizeof(owner));
-	plan_step_arg(plan,
+	plan_step_quote(plan, archive->inner, inner, sizeof(inner));
+	plan_step_shell(plan, NULL,
 	    "mkdir -p " PREPARE_GAUSSHOME " && chown -h %s: " PREPARE_GAUSSHOME,
-	    owner);
-	add_unpacking(facts, options, plan);
+	    owner)
+	    ->why = "openGauss";
 	if (archive->inner[0] == '\0') {
-		plan_step_arg(
-		    plan, RENEW " && tar %s -xf - -C " NEW, archive->unzip);
+		plan_step_shell(plan, facts->owner,
+		    RENEW " && tar %s -xf - -C " NEW, archive->unzip);
 	} else {
-		plan_step_quote(plan, archive->inner, inner, sizeof(inner));
-		plan_step_arg(plan,
+		plan_step_shell(plan, facts->owner,
 		    RENEW " && tar %s -xOf - -- %s | tar -x%cf - -C " NEW,
 		    archive->unzip, inner, archive->inner_is_gzip ? 'z' : 'j');
-		add_unpacking(facts, options, plan);
-		plan_step_arg(plan,
+		plan_step_shell(plan, facts->owner,
 		    "set -- %s && umask 022 && cd " NEW
 		    " && { " ARCHIVE_UNPACK_VERSION " || rm version.cfg; }",
 		    archive->unzip);
 	}
-	add_shell(plan,
+	for (unsigned i = first; i < plan->nsteps; i++) {
+		plan->steps[i].input = options->path;
+		plan->steps[i].input_fd = archive->fd;
+	}
+	plan_step_shell(plan, facts->owner,
+	    "mv --backup=numbered " NEW "/* " PREPARE_GAUSSHOME
+	    " && sync -f " NEW " && rmdir " NEW)
+	    ->why =
 	    facts->gausshome[0] == '\0'
 		? _("Its programs start")
-		: _("Its programs start; the previous files are kept as bin.~1~ and so on"),
-	    facts->owner);
-	plan_step_arg(plan, "mv --backup=numbered " NEW "/* " PREPARE_GAUSSHOME
-			    " && sync -f " NEW " && rmdir " NEW);
+		: _("Its programs start; the previous files are kept as bin.~1~ and so on");
 	return plan->nsteps - 1;
 }
 
 static void
 plan_profile(const struct prepare_facts *facts, struct plan *plan)
 {
-	add_shell(plan, _("Its owner's login shell finds it"), facts->owner);
 	/* bash reads ~/.profile only if ~/.bash_profile does not exist. */
-	plan_step_arg(plan,
+	plan_step_shell(plan, facts->owner,
 	    "printf '%%s\\n' 'export GAUSSHOME=" PREPARE_GAUSSHOME
 	    "' 'export PATH=$GAUSSHOME/bin:$PATH' "
 	    "'export LD_LIBRARY_PATH=$GAUSSHOME/lib' "
-	    ">>\"$(ls ~/.bash_profile 2>/dev/null || echo ~/.profile)\"");
-}
-
-static void
-plan_status_group(const struct prepare_facts *facts, struct plan *plan)
-{
-	begin_step(plan,
-	    _("From its next login, the database's owner may run gaussha status, history and metrics"),
-	    "gpasswd -a");
-	plan_step_arg(plan, "%s", facts->owner);
-	plan_step_arg(plan, ACCOUNT_STATUS_GROUP);
+	    ">>\"$(ls ~/.bash_profile 2>/dev/null || echo ~/.profile)\"")
+	    ->why = _("Its owner's login shell finds it");
 }
 
 bool
@@ -314,24 +245,24 @@ plan_database(const struct prepare_facts *facts,
 
 	if (!facts->is_owner_sure)
 		return 0;
-	if (installs && !facts->has_owner) {
-		begin_step(plan, _("The user who runs openGauss"),
-		    "useradd -m -s /bin/bash");
-		plan_step_arg(plan, "%s", facts->owner);
-	}
+	if (installs && !facts->has_owner)
+		plan_step_begin(
+		    plan, "useradd -m -s /bin/bash %s", facts->owner)
+		    ->why = _("The user who runs openGauss");
 	if (installs)
 		nunpacking = plan_programs(facts, options, plan);
 	if (has_owner && !facts->has_programs &&
 	    (installs || strcmp(facts->gausshome, PREPARE_GAUSSHOME) == 0))
 		plan_profile(facts, plan);
 	if (has_owner && facts->lacks_status_group)
-		plan_status_group(facts, plan);
-	if (facts->has_directory || !has_owner)
-		return nunpacking;
-	begin_step(
-	    plan, _("The directory above the data"), "install -d -m 700 -o");
-	plan_step_arg(plan, "%s", facts->owner);
-	plan_step_arg(plan, PREPARE_DIRECTORY);
+		plan_step_begin(
+		    plan, "gpasswd -a %s " ACCOUNT_STATUS_GROUP, facts->owner)
+		    ->why = _(
+		    "From its next login, the database's owner may run gaussha status, history and metrics");
+	if (has_owner && !facts->has_directory)
+		plan_step_begin(plan,
+		    "install -d -m 700 -o %s " PREPARE_DIRECTORY, facts->owner)
+		    ->why = _("The directory above the data");
 	return nunpacking;
 }
 
@@ -349,30 +280,26 @@ decide_prepare_plan(const struct prepare_facts *facts,
 	/* If RemoveIPC is set nowhere, systemd removes the semaphores by
 	 * default. */
 	if (facts->removes_ipc != KNOWN_NO)
-		plan_ipc(ret_plan);
-	if (facts->forbids_listening) {
-		add_shell(ret_plan,
-		    _("A standby may listen on the virtual IP before its node has it"),
-		    NULL);
-		plan_step_arg(ret_plan, "%s", LISTENING_ALLOW);
-	}
+		plan_step_shell(ret_plan, NULL, LOGIND_KEEP_IPC)->why = _(
+		    "Keep systemd from removing the database's semaphores when its owner logs out");
+	if (facts->forbids_listening)
+		plan_step_shell(ret_plan, NULL, "%s", LISTENING_ALLOW)->why = _(
+		    "A standby may listen on the virtual IP before its node has it");
 	/* Without pcs the user hacluster may not exist. */
 	if (facts->pcsd.name != NULL &&
 	    (options->sets_password || !facts->has_password)) {
-		begin_step(ret_plan,
-		    _("hacluster's password, by which the nodes know each other: "
-		      "the same on all of them"),
-		    "chpasswd");
+		plan_step_begin(ret_plan, "chpasswd")->why = _(
+		    "hacluster's password, by which the nodes know each other: the same on all of them");
 		plan_step_last(ret_plan)->takes_password = true;
 	}
 	if (facts->has_example && facts->pcsd.name != NULL)
-		begin_step(ret_plan,
-		    _("Remove the example cluster of Debian's package, which has no other node"),
-		    "pcs cluster destroy");
+		plan_step_begin(ret_plan, "pcs cluster destroy")->why = _(
+		    "Remove the example cluster of Debian's package, which has no other node");
 	if (facts->has_former_records) {
-		begin_step(ret_plan,
-		    _("The keeper sets the records of this server's former cluster aside"),
-		    "touch " OWN_DIRECTORY_STATE "/" OWN_FILE_VOID);
+		plan_step_begin(
+		    ret_plan, "touch " OWN_DIRECTORY_STATE "/" OWN_FILE_VOID)
+		    ->why = _(
+		    "The keeper sets the records of this server's former cluster aside");
 		plan_step_begin(ret_plan, "systemctl restart gausshad");
 	}
 	plan_service(&facts->pcsd,
@@ -382,78 +309,78 @@ decide_prepare_plan(const struct prepare_facts *facts,
 	return nunpacking;
 }
 
-/* Reports that the owner cannot write in PREPARE_DIRECTORY.  A node of an
- * existing cluster is skipped, because its databases may be elsewhere. */
-static void
-find_directory(const struct prepare_facts *facts, struct findings *findings)
-{
-	if (facts->directory_user[0] == '\0' || !facts->is_owner_sure ||
-	    facts->has_cluster)
-		return;
-	if (strcmp(facts->directory_user, "root") == 0)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, "database",
-			PREPARE_DIRECTORY
-			" belongs to root, so %s cannot create a database in it",
-			facts->owner),
-		    "chown %s: " PREPARE_DIRECTORY, facts->owner);
-	else
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, "database",
-			PREPARE_DIRECTORY
-			" belongs to %s, so %s cannot create a database in it: move that directory away, or use that user's openGauss by setting GAUSSHOME for prepare and create",
-			facts->directory_user, facts->owner),
-		    "GAUSSHOME=/usr/local/opengauss gaussha prepare   # for openEuler's package opengauss");
-}
-
-static void
-find_programs(const struct prepare_facts *facts,
-    const struct prepare_options *options, struct findings *findings)
-{
-	if (!facts->is_owner_sure)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, "database",
-			"openGauss's directory belongs to %s, not to omm, and "
-			"so would the database: give that directory to omm, or "
-			"type this if %s is right",
-			facts->owner, facts->owner),
-		    "install -d -m 700 -o %s " PREPARE_DIRECTORY, facts->owner);
-	else if (facts->has_programs || options->path[0] != '\0' ||
-		 strcmp(facts->gausshome, PREPARE_GAUSSHOME) == 0)
-		return;
-	if (facts->gausshome[0] != '\0')
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, "database",
-			"the login shell of %s does not find openGauss in %s: "
-			"set GAUSSHOME, PATH and LD_LIBRARY_PATH in its "
-			"profile",
-			facts->owner, facts->gausshome),
-		    "su - %s", facts->owner);
-	else
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_WARNING, "database",
-			"the login shell of %s does not find openGauss's "
-			"programs: install it, or have it installed",
-			facts->owner),
-		    FITNESS_ARCHIVE_REMEDY);
-}
-
 static void
 find_firewall(
     const struct prepare_facts *facts, unsigned port, struct findings *findings)
 {
-	if (!facts->has_firewall)
-		findings_add(findings, SEVERITY_NOTE, "firewall",
-		    "firewalld does not run here: if this server has another firewall, open 2224/tcp, 5404-5406/udp, 5415/udp and %u-%u/tcp to the nodes only, and %u/tcp to the clients",
-		    port, port + INSTANCE_PORTS_ABOVE, port);
-	else if (facts->is_narrowed)
-		findings_add(findings, SEVERITY_NOTE, "firewall",
-		    "it has the site's own rules and is not changed: all nodes must reach 2224/tcp, 5404-5406/udp, 5415/udp and %u-%u/tcp",
-		    port, port + INSTANCE_PORTS_ABOVE);
-	else if (!facts->admits_clients && facts->is_serving)
-		findings_add(findings, SEVERITY_NOTE, "firewall",
-		    "a server already listens at %u/tcp, so that port is not opened: all nodes and the clients must reach it",
-		    port);
+	const struct finding_rule rules[] = {
+		{ !facts->has_firewall, RULE_NOTE,
+		    RULE_TEXT(
+			"firewalld does not run here: if this server has another firewall, open 2224/tcp, 5404-5406/udp, 5415/udp and %u-%u/tcp to the nodes only, and %u/tcp to the clients",
+			port, port + INSTANCE_PORTS_ABOVE, port),
+		    NULL },
+		{ facts->is_narrowed, RULE_NOTE,
+		    RULE_TEXT(
+			"it has the site's own rules and is not changed: all nodes must reach 2224/tcp, 5404-5406/udp, 5415/udp and %u-%u/tcp",
+			port, port + INSTANCE_PORTS_ABOVE),
+		    NULL },
+		{ !facts->admits_clients && facts->is_serving, RULE_NOTE,
+		    RULE_TEXT(
+			"a server already listens at %u/tcp, so that port is not opened: all nodes and the clients must reach it",
+			port),
+		    NULL },
+	};
+
+	RULES_APPLY_FIRST(rules, "firewall", findings);
+}
+
+static void
+find_database(const struct prepare_facts *facts,
+    const struct prepare_options *options, struct findings *findings)
+{
+	bool is_unfound = !facts->is_owner_sure ||
+			  (!facts->has_programs && options->path[0] == '\0' &&
+			      strcmp(facts->gausshome, PREPARE_GAUSSHOME) != 0);
+	const struct finding_rule programs[] = {
+		{ facts->has_unpacked && options->path[0] == '\0', RULE_FAULT,
+		    _("the installation of openGauss in " PREPARE_GAUSSHOME
+		      " was interrupted, and may be incomplete"),
+		    _("gaussha prepare --archive FILE   # if it is complete, remove " PREPARE_UNPACKED) },
+		{ !facts->is_owner_sure, RULE_FAULT,
+		    RULE_TEXT(
+			"openGauss's directory belongs to %s, not to omm, and so would the database: give that directory to omm, or type this if %s is right",
+			facts->owner, facts->owner),
+		    FORMATTED("install -d -m 700 -o %s " PREPARE_DIRECTORY,
+			facts->owner) },
+		{ is_unfound && facts->gausshome[0] != '\0', RULE_WARNING,
+		    RULE_TEXT(
+			"the login shell of %s does not find openGauss in %s: set GAUSSHOME, PATH and LD_LIBRARY_PATH in its profile",
+			facts->owner, facts->gausshome),
+		    FORMATTED("su - %s", facts->owner) },
+		{ is_unfound && facts->gausshome[0] == '\0', RULE_WARNING,
+		    RULE_TEXT(
+			"the login shell of %s does not find openGauss's programs: install it, or have it installed",
+			facts->owner),
+		    _(FITNESS_ARCHIVE_REMEDY) },
+	};
+	const struct finding_rule directory[] = {
+		{ strcmp(facts->directory_user, "root") == 0, RULE_FAULT,
+		    RULE_TEXT(PREPARE_DIRECTORY
+			" belongs to root, so %s cannot create a database in it",
+			facts->owner),
+		    FORMATTED("chown %s: " PREPARE_DIRECTORY, facts->owner) },
+		{ facts->directory_user[0] != '\0', RULE_FAULT,
+		    RULE_TEXT(PREPARE_DIRECTORY
+			" belongs to %s, so %s cannot create a database in it: move that directory away, or use that user's openGauss by setting GAUSSHOME for prepare and create",
+			facts->directory_user, facts->owner),
+		    _("GAUSSHOME=/usr/local/opengauss gaussha prepare   # for openEuler's package opengauss") },
+	};
+
+	RULES_APPLY(programs, "database", findings);
+	decide_fitness_start(&facts->trial, facts->is_debian, findings);
+	/* The databases of an existing cluster may be elsewhere. */
+	if (facts->is_owner_sure && !facts->has_cluster)
+		RULES_APPLY_FIRST(directory, "database", findings);
 }
 
 void
@@ -484,15 +411,7 @@ decide_prepare(const struct prepare_facts *facts,
 	if (facts->profile_names_libraries)
 		decide_profile(ret_findings);
 	find_firewall(facts, options->port, ret_findings);
-	if (facts->has_unpacked && options->path[0] == '\0')
-		findings_set_remedy(
-		    findings_add(ret_findings, SEVERITY_FAULT, "database",
-			"the installation of openGauss in " PREPARE_GAUSSHOME
-			" was interrupted, and may be incomplete"),
-		    "gaussha prepare --archive FILE   # if it is complete, remove " PREPARE_UNPACKED);
-	find_programs(facts, options, ret_findings);
-	decide_fitness_start(&facts->trial, facts->is_debian, ret_findings);
-	find_directory(facts, ret_findings);
+	find_database(facts, options, ret_findings);
 }
 
 const char *

@@ -13,15 +13,19 @@
 #define CLONE_MAX (CIB_NAME_MAX + 8)
 
 const struct cib_database *
-decide_resources_find(const struct adopt_facts *facts)
+decide_resources_in(const struct cib *cib, const char *datadir)
 {
-	const struct cib *cib = &facts->cluster.cib;
-
 	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (strcmp(cib->databases[i].datadir,
-			facts->instance.datadir) == 0)
+		if (strcmp(cib->databases[i].datadir, datadir) == 0)
 			return &cib->databases[i];
 	return NULL;
+}
+
+const struct cib_database *
+decide_resources_find(const struct adopt_facts *facts)
+{
+	return decide_resources_in(
+	    &facts->cluster.cib, facts->instance.datadir);
 }
 
 const char *
@@ -52,11 +56,8 @@ name_clone(const struct adopt_facts *facts,
 const struct cib_vip *
 decide_resources_find_address(const struct cib *cib, const char *vip)
 {
-	char ip[NODE_CONF_NAME_MAX];
-
-	snprintf(ip, sizeof(ip), "%.*s", (int)strcspn(vip, "/"), vip);
 	for (unsigned i = 0; i < cib->nvips; i++)
-		if (items_same(cib->vips[i].ip, ip))
+		if (items_same(cib->vips[i].ip, VIP_ADDRESS(vip)))
 			return &cib->vips[i];
 	return NULL;
 }
@@ -117,26 +118,30 @@ void
 decide_resources_check(const struct adopt_facts *facts,
     const struct resource_options *options, struct findings *findings)
 {
-	const struct cib *cib = &facts->cluster.cib;
 	const struct cib_database *existing = decide_resources_find(facts);
 	const char *name = decide_resources_name(facts, options);
-
-	if (existing != NULL && existing->is_released && !facts->is_new)
-		findings_set_remedy(
-		    findings_add(findings, SEVERITY_FAULT, "database",
+	const struct cib_database *namesake =
+	    decide_check_resource(&facts->cluster.cib, name);
+	const struct finding_rule rules[] = {
+		{ existing != NULL && existing->is_released && !facts->is_new,
+		    RULE_FAULT,
+		    FORMATTED(
 			"gaussha adopt --undo was interrupted, and %s has no failover: finish it first",
 			name),
-		    "gaussha adopt --undo %s", name);
-	if (!is_name(options->database))
-		findings_add(findings, SEVERITY_FAULT, "database",
-		    "\"%.100s\" is no name for a resource: type a letter, then letters, digits, - or _",
-		    options->database);
-	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (existing == NULL &&
-		    strcmp(cib->databases[i].name, name) == 0)
-			findings_add(findings, SEVERITY_FAULT, "database",
-			    "the cluster has a database %s already, in %s: name the new one with --db",
-			    name, cib->databases[i].datadir);
+		    FORMATTED("gaussha adopt --undo %s", name) },
+		{ !is_name(options->database), RULE_FAULT,
+		    RULE_TEXT(
+			"\"%.100s\" is no name for a resource: type a letter, then letters, digits, - or _",
+			options->database),
+		    NULL },
+		{ existing == NULL && namesake != NULL, RULE_FAULT,
+		    RULE_TEXT(
+			"the cluster has a database %s already, in %s: name the new one with --db",
+			name, namesake != NULL ? namesake->datadir : ""),
+		    NULL },
+	};
+
+	RULES_APPLY(rules, "database", findings);
 	check_vips(facts, options, findings);
 	decide_resources_check_lease(facts, findings);
 }
@@ -181,19 +186,6 @@ decide_resources_is_soft(const struct adopt_facts *facts)
 	const struct cib_database *existing = decide_resources_find(facts);
 
 	return existing != NULL ? existing->is_soft : facts->wants_soft_lease;
-}
-
-/* Plans to load softdog.  The keeper's unit does that when it starts, but this
- * node's keeper may be running already. */
-static void
-plan_watchdog(const struct adopt_facts *facts, struct plan *plan)
-{
-	if (facts->watchdog.kind != HOST_WATCHDOG_TO_LOAD ||
-	    decide_resources_is_soft(facts))
-		return;
-	plan_step_begin(plan, "modprobe softdog");
-	plan_step_last(plan)->why =
-	    _("A watchdog, since this node has none that works");
 }
 
 /* Plans the cluster properties and the fence device, unless the administrator
@@ -253,17 +245,6 @@ plan_others(
 		plan_step_arg(plan, "%s", facts->others[i]);
 }
 
-bool
-decide_resources_has_bond(
-    const struct cib *cib, const struct cib_vip *vip, bool is_order)
-{
-	for (unsigned i = 0; i < cib->nbonds; i++)
-		if (strcmp(cib->bonds[i].what, vip->whole) == 0 &&
-		    cib->bonds[i].is_order == is_order)
-			return true;
-	return false;
-}
-
 const struct cib_vip *
 decide_resources_find_vip(const struct cib *cib, const char *name)
 {
@@ -295,32 +276,10 @@ name_vip(const struct cib *cib, const char *database, unsigned *number,
 }
 
 /*
- * Plans the missing steps for a virtual IP that an interrupted command or adopt
- * --undo has left. adopt --undo sets its stickiness to INFINITY to keep it in
- * place. That stickiness is removed, because it would also keep the primary on
- * this node.
+ * An interrupted command or adopt --undo may have left a virtual IP. adopt
+ * --undo sets its stickiness to INFINITY to keep it in place. That stickiness
+ * is removed, because it would also keep the primary on this node.
  */
-static void
-plan_existing_vip(const struct cib *cib, const struct cib_vip *existing,
-    const char *clone, struct plan *plan)
-{
-	bool is_with = decide_resources_has_bond(cib, existing, false);
-	bool is_after = decide_resources_has_bond(cib, existing, true);
-
-	if (!is_with)
-		cluster_steps_colocate(plan, existing->whole, clone, "");
-	if (!is_after)
-		cluster_steps_order(plan, existing->whole, clone);
-	if (!is_with || !is_after) {
-		plan_step_begin(plan,
-		    "pcs resource meta %s resource-stickiness=",
-		    existing->whole);
-		cluster_steps_enable(plan, existing->whole);
-	} else if (existing->is_disabled) {
-		cluster_steps_enable(plan, existing->name);
-	}
-}
-
 static void
 plan_vips(const struct adopt_facts *facts,
     const struct resource_options *options, const char *clone,
@@ -335,15 +294,24 @@ plan_vips(const struct adopt_facts *facts,
 		const struct cib_vip *existing =
 		    decide_resources_find_address(cib, vip);
 
-		if (existing != NULL) {
-			plan_existing_vip(cib, existing, clone, plan);
-			continue;
+		if (existing == NULL) {
+			name_vip(cib, decide_resources_name(facts, options),
+			    &number, name);
+			cluster_steps_address(plan, name, vip);
+			(void)cluster_steps_bind(
+			    plan, name, clone, "", cib, NULL);
+			plan_step_begin(plan, "pcs resource enable %s", name);
+		} else if (cluster_steps_bind(plan, existing->whole, clone, "",
+			       cib, existing)) {
+			plan_step_begin(plan,
+			    "pcs resource meta %s resource-stickiness=",
+			    existing->whole);
+			plan_step_begin(
+			    plan, "pcs resource enable %s", existing->whole);
+		} else if (existing->is_disabled) {
+			plan_step_begin(
+			    plan, "pcs resource enable %s", existing->name);
 		}
-		name_vip(
-		    cib, decide_resources_name(facts, options), &number, name);
-		cluster_steps_address(plan, name, vip);
-		cluster_steps_bind(plan, name, clone, "");
-		cluster_steps_enable(plan, name);
 	}
 }
 
@@ -370,8 +338,7 @@ plan_standbys(const struct adopt_facts *facts,
 		plan_step_begin(plan, "crm_resource --cleanup --resource %s",
 		    existing->name);
 	}
-	plan_step_begin(plan, "pcs resource meta %s clone-max=", clone);
-	plan_step_last(plan)->why =
+	plan_step_begin(plan, "pcs resource meta %s clone-max=", clone)->why =
 	    _("The other nodes copy the database from the primary");
 	plan_step_last(plan)->await = PLAN_AWAIT_STANDBYS;
 }
@@ -394,18 +361,6 @@ plan_tolerance(const struct cluster_tolerance *tolerance, bool adds_resources,
 		cluster_steps_tolerate(seconds, plan);
 }
 
-static void
-plan_slot_log(const char *name, struct plan *plan)
-{
-	if (plan->nsteps > 0 &&
-	    plan_step_last(plan)->await == PLAN_AWAIT_NOTHING)
-		plan_step_last(plan)->await = PLAN_AWAIT_PRIMARY;
-	plan_step_begin(
-	    plan, "gaussha set enable_slot_log=on --db %s --apply --yes", name);
-	plan_step_last(plan)->why =
-	    _("Logical replication slots survive a failover");
-}
-
 void
 decide_resources(const struct adopt_facts *facts,
     const struct resource_options *options, struct plan *plan)
@@ -417,7 +372,12 @@ decide_resources(const struct adopt_facts *facts,
 
 	TEXT_COPY(plan->database, name);
 	name_clone(facts, options, clone);
-	plan_watchdog(facts, plan);
+	/* The keeper's unit loads softdog, but the keeper may be running
+	 * already. */
+	if (facts->watchdog.kind == HOST_WATCHDOG_TO_LOAD &&
+	    !decide_resources_is_soft(facts))
+		plan_step_begin(plan, "modprobe softdog")->why =
+		    _("A watchdog, since this node has none that works");
 	plan_pacemaker(&facts->cluster.cib, plan);
 	if (existing == NULL)
 		plan_database(facts, name, plan);
@@ -429,6 +389,11 @@ decide_resources(const struct adopt_facts *facts,
 	plan_vips(facts, options, clone, plan);
 	plan_standbys(facts, existing, clone, plan);
 	plan_tolerance(&facts->tolerance, plan->nsteps > nbefore, plan);
-	if (facts->lacks_slot_log)
-		plan_slot_log(name, plan);
+	if (facts->lacks_slot_log) {
+		plan_await_primary(plan);
+		plan_step_begin(plan,
+		    "gaussha set enable_slot_log=on --db %s --apply --yes",
+		    name)
+		    ->why = _("Logical replication slots survive a failover");
+	}
 }

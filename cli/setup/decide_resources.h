@@ -22,6 +22,10 @@ struct resource_options {
 	const char *vips; /* "10.0.0.100/24 10.1.0.100/24", or "" */
 };
 
+/* Returns the resource with this data directory, or NULL. */
+const struct cib_database *decide_resources_in(
+    const struct cib *cib, const char *datadir);
+
 /* Returns the resource that has the database's data directory, or NULL. */
 const struct cib_database *decide_resources_find(
     const struct adopt_facts *facts);
@@ -29,13 +33,6 @@ const struct cib_database *decide_resources_find(
 /* Returns the virtual IP whose resource has this name, or NULL. */
 const struct cib_vip *decide_resources_find_vip(
     const struct cib *cib, const char *name);
-
-/*
- * Returns true if a constraint ties the virtual IP to the primary: an order if
- * is_order is set, otherwise a colocation.
- */
-bool decide_resources_has_bond(
-    const struct cib *cib, const struct cib_vip *vip, bool is_order);
 
 void decide_resources_check(const struct adopt_facts *facts,
     const struct resource_options *options, struct findings *findings);

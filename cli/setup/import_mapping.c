@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/import_mapping.h"
 
+#include <glib.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -235,31 +236,13 @@ is_row(const char *row_section, const char *row_name, const char *section,
 		   : strcmp(row_section, section) == 0;
 }
 
-/*
- * Returns the text on what replaces this setting of MogHA, or NULL for an
- * unknown setting.
- */
-static const char *
-find_action(const char *section, const char *name)
-{
-	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
-		if (is_row(rows[i].section, rows[i].name, section, name))
-			return _(rows[i].action);
-	return NULL;
-}
-
-bool
-import_mapping_is_known(const char *section, const char *name)
-{
-	return find_action(section, name) != NULL;
-}
-
 const char *
 import_mapping_of(const char *section, const char *name)
 {
-	const char *action = find_action(section, name);
-
-	return action == NULL ? _("unknown, not taken over") : action;
+	for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)
+		if (is_row(rows[i].section, rows[i].name, section, name))
+			return _(rows[i].action);
+	return NULL;
 }
 
 /*
@@ -284,7 +267,7 @@ complaint_about(
 		return "";
 	if (is_row("zone", "vip", section, entry->name))
 		return vip_address_error(entry->value);
-	for (size_t i = 0; i < sizeof(checks) / sizeof(checks[0]); i++)
+	for (size_t i = 0; i < G_N_ELEMENTS(checks); i++)
 		if (is_row(checks[i].section, checks[i].name, section,
 			entry->name) &&
 		    !checks[i].fits(entry->value))
@@ -302,7 +285,7 @@ import_mapping_check(const struct node_conf *conf, struct why *why)
 
 		if (complaint[0] == '\0')
 			continue;
-		if (plain_text_is_utf8(entry->value))
+		if (g_utf8_validate(entry->value, -1, NULL))
 			why_set(why, "line %u: %s of [%s] %s: %s", entry->line,
 			    entry->name, entry->section, complaint,
 			    entry->value);
@@ -316,35 +299,21 @@ import_mapping_check(const struct node_conf *conf, struct why *why)
 
 #define CLUSTER "gaussha"
 
-static bool
-append_text(char *to, const char *text)
-{
-	if (strlen(to) + strlen(text) >= CONNINFO_MAX)
-		return false;
-	strcat(to, text);
-	return true;
-}
+/* Quotes values that libpq could misinterpret. */
+#define PLAIN G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-_"
 
 /* Quotes values that libpq could misinterpret. */
-static bool
-append_value(char *to, const char *value)
+static void
+append_value(GString *to, const char *value)
 {
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyz"
-				    "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-				    "-_.:/,";
-	bool ok;
+	const char *quote =
+	    value[strspn(value, PLAIN ".:/,")] == '\0' ? "" : "'";
 
-	if (strspn(value, plain) == strlen(value))
-		return append_text(to, value);
-	ok = append_text(to, "'");
-	for (; ok && *value != '\0'; value++) {
-		const char one[] = { *value, '\0' };
-
-		if (*value == '\'' || *value == '\\')
-			ok = append_text(to, "\\");
-		ok = ok && append_text(to, one);
-	}
-	return ok && append_text(to, "'");
+	g_string_append(to, quote);
+	for (; *value != '\0'; value++)
+		g_string_append_printf(to, "%s%c",
+		    *value == '\'' || *value == '\\' ? "\\" : "", *value);
+	g_string_append(to, quote);
 }
 
 bool
@@ -359,27 +328,18 @@ import_meta_conninfo(
 		{ "db", " dbname=" },
 		{ "user", " user=" },
 	};
+	g_autoptr(GString) text = g_string_new("");
 
 	ret_conninfo[0] = '\0';
 	if (node_conf_value(conf, "meta", "host")[0] == '\0')
 		return true;
-	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+	for (size_t i = 0; i < G_N_ELEMENTS(keys); i++) {
 		const char *value = node_conf_value(conf, "meta", keys[i].name);
 
-		if (value[0] != '\0' &&
-		    (!append_text(ret_conninfo, keys[i].key) ||
-			!append_value(ret_conninfo, value)))
-			return false;
+		if (value[0] != '\0')
+			append_value(g_string_append(text, keys[i].key), value);
 	}
-	return true;
-}
-
-static bool
-is_plain(char c)
-{
-	return c != '\0' && strchr("abcdefghijklmnopqrstuvwxyz"
-				   "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_",
-				c) != NULL;
+	return g_strlcpy(ret_conninfo, text->str, CONNINFO_MAX) < CONNINFO_MAX;
 }
 
 /*
@@ -393,7 +353,7 @@ shorten_name(const char *name, char ret_cluster[IMPORT_CLUSTER_MAX])
 	size_t n = 0;
 
 	for (const char *c = name; *c != '\0' && n + 1 < sizeof(stem); c++)
-		if (is_plain(*c) && (n > 0 || *c != '-'))
+		if (strchr(PLAIN, *c) != NULL && (n > 0 || *c != '-'))
 			stem[n++] = *c;
 	stem[n] = '\0';
 	snprintf(ret_cluster, IMPORT_CLUSTER_MAX, "%s-%08x",
@@ -405,16 +365,12 @@ import_meta_cluster(
     const struct node_conf *conf, char ret_cluster[IMPORT_CLUSTER_MAX])
 {
 	const char *name = node_conf_value(conf, "meta", "ha_name");
-	bool is_lost = strlen(name) >= IMPORT_CLUSTER_MAX || name[0] == '-';
 
-	for (const char *c = name; *c != '\0'; c++)
-		is_lost |= (unsigned char)*c >= 0x80;
-	if (is_lost) {
+	if (strlen(name) >= IMPORT_CLUSTER_MAX || name[0] == '-' ||
+	    !g_str_is_ascii(name))
 		shorten_name(name, ret_cluster);
-		return;
-	}
-	strcpy(ret_cluster, name[0] == '\0' ? CLUSTER : name);
-	for (char *c = ret_cluster; *c != '\0'; c++)
-		if (!is_plain(*c))
-			*c = '_';
+	else
+		g_strcanon(
+		    strcpy(ret_cluster, name[0] == '\0' ? CLUSTER : name),
+		    PLAIN, '_');
 }

@@ -19,11 +19,9 @@ struct why;
 
 /*
  * Returns a text that explains what replaces this setting of MogHA in GaussHA.
- * There is a text even for an unknown setting.
+ * Returns NULL for an unknown setting.
  */
 const char *import_mapping_of(const char *section, const char *name);
-
-bool import_mapping_is_known(const char *section, const char *name);
 
 /* Returns false and sets *why for the first value that cannot be converted. */
 bool import_mapping_check(const struct node_conf *conf, struct why *why);

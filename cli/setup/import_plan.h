@@ -17,40 +17,6 @@
 
 struct cib;
 struct plan_host;
-struct import_conversion;
-
-/*
- * import_check() checks that a node.conf describes a possible cluster, and
- * finds its nodes.  Pure.
- */
-
-/* A node.conf that is being converted into a plan. */
-struct import_conversion {
-	const struct node_conf *conf;
-	const struct plan_host *local;
-	struct plan *plan;
-	struct why *why;
-	unsigned nhosts;
-	char hosts[IMPORT_HOSTS_MAX][8]; /* section names: "host1" */
-	/*
-	 * The node name of each host. A host that is not a cluster member yet
-	 * is named after its section of node.conf.
-	 */
-	char names[IMPORT_HOSTS_MAX][SETTINGS_VALUE_MAX];
-	/* The host is a member of the cluster that runs on this machine. */
-	bool is_member[IMPORT_HOSTS_MAX];
-};
-
-/* The names of the zones' sections. */
-extern const char import_check_zones[IMPORT_ZONES_MAX][8];
-
-/*
- * Adds notes to the finished plan, and the reason why --apply would fail, if
- * any. The notes say what the administrator must know before following the
- * plan: what was guessed, was left out, or has another meaning than in MogHA.
- * Pure.
- */
-void import_notes(const struct import_conversion *conversion);
 
 /*
  * Converts node.conf into a plan. Each node gets the name that the cluster has

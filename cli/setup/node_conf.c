@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/node_conf.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -102,8 +103,7 @@ copy_name(struct span span, char ret_name[NODE_CONF_NAME_MAX])
 	if (!copy_span(span, ret_name, NODE_CONF_NAME_MAX))
 		return false;
 	for (char *c = ret_name; *c != '\0'; c++)
-		if (*c >= 'A' && *c <= 'Z')
-			*c = (char)(*c - 'A' + 'a');
+		*c = g_ascii_tolower(*c);
 	return true;
 }
 
@@ -161,11 +161,9 @@ parse_line(struct parser *parser, struct span whole)
 static bool
 is_in_other_encoding(struct span line)
 {
-	char text[NODE_CONF_NAME_MAX + NODE_CONF_VALUE_MAX];
+	struct span text = without_comment(line);
 
-	return copy_span(
-		   trim_span(without_comment(line)), text, sizeof(text)) &&
-	       !plain_text_is_utf8(text);
+	return !g_utf8_validate(text.from, text.to - text.from, NULL);
 }
 
 bool

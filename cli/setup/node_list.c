@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/node_list.h"
 
+#include <glib.h>
 #include <netdb.h>
 #include <stdio.h>
 #include <string.h>
@@ -10,6 +11,7 @@
 
 #include "cli/items.h"
 #include "gauss/settings/readdress.h"
+#include "lib/text.h"
 
 #define ANY_PORT "9"
 
@@ -34,42 +36,23 @@ node_list_parse(const char *operand, struct cluster_node *ret_node)
 	       readdress_is_host(ret_node->name) && items_are_over(list);
 }
 
-static bool
-is_loopback(const char *address)
-{
-	return strncmp(address, "127.", 4) == 0 || strcmp(address, "::1") == 0;
-}
-
 void
 node_list_resolve(struct cluster_node *node, struct why *ret_problem)
 {
-	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
-	struct addrinfo *found = NULL;
-	int error = getaddrinfo(node->name, NULL, &hints, &found);
-	char *address = node->addresses[0];
+	int error;
+	g_auto(GStrv) found = host_resolve(node->name, &error);
+	char **ipv4 = found;
 
-	if (error != 0) {
+	if (error != 0)
 		why_set(ret_problem,
-		    "%s: %s: write it into /etc/hosts of every node, or type "
-		    "%s=ADDRESS",
+		    "%s: %s: write it into /etc/hosts of every node, or type %s=ADDRESS",
 		    node->name, gai_strerror(error), node->name);
+	if (found[0] == NULL)
 		return;
-	}
-	/* Choose an IPv4 address if the name has one. */
-	for (const struct addrinfo *at = found; at != NULL; at = at->ai_next) {
-		char text[64];
-
-		if (getnameinfo(at->ai_addr, at->ai_addrlen, text, sizeof(text),
-			NULL, 0, NI_NUMERICHOST) != 0 ||
-		    is_loopback(text) ||
-		    (address[0] != '\0' && at->ai_family != AF_INET))
-			continue;
-		memcpy(address, text, sizeof(text));
-		node->naddresses = 1;
-		if (at->ai_family == AF_INET)
-			break;
-	}
-	freeaddrinfo(found);
+	while (*ipv4 != NULL && strchr(*ipv4, ':') != NULL)
+		ipv4++;
+	TEXT_COPY(node->addresses[0], *ipv4 != NULL ? *ipv4 : found[0]);
+	node->naddresses = 1;
 }
 
 /* Gives this node the local address from which the other node can be reached.
@@ -123,7 +106,6 @@ read_cluster_nodes(struct create_facts *facts)
 {
 	static struct plan_host local;
 
-	memset(&local, 0, sizeof(local));
 	plan_host_read_cluster(&local);
 	for (unsigned i = 0; i < local.naddresses; i++) {
 		const struct plan_host_address *found = &local.addresses[i];

@@ -17,7 +17,8 @@ void node_list_read(
 bool node_list_parse(const char *operand, struct cluster_node *ret_node);
 
 /*
- * Resolves the node's name to an address other than a loopback address. Sets
+ * Resolves the node's name to an address other than a loopback address, of
+ * IPv4 if there is one. Sets
  * *ret_problem if the name is unknown.
  */
 void node_list_resolve(struct cluster_node *node, struct why *ret_problem);

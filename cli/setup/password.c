@@ -63,11 +63,8 @@ prompt_password(
 static bool
 is_short(const char *password)
 {
-	unsigned n = 0;
-
-	for (; *password != '\0'; password++)
-		n += ((unsigned char)*password & 0xc0) != 0x80;
-	return n < PASSWORD_LEAST;
+	return g_utf8_strlen(password, (gssize)strlen(password)) <
+	       PASSWORD_LEAST;
 }
 
 /* Returns true if the password fills the buffer, so that the rest of its line
@@ -233,29 +230,6 @@ password_read(const char *file, enum password_use use,
 		   PASSWORD_LEAST);
 }
 
-/* Returns a descriptor from which a child process can read text and a newline,
- * or -1 with *why set. */
-static int
-make_pipe(const char *text, struct why *why)
-{
-	size_t n = strlen(text);
-	int ends[2];
-
-	/* The text fits into the pipe's buffer, so write() does not wait for a
-	 * reader. */
-	if (pipe2(ends, O_CLOEXEC) == 0) {
-		bool done = write(ends[1], text, n) == (ssize_t)n &&
-			    write(ends[1], "\n", 1) == 1;
-
-		close(ends[1]);
-		if (done)
-			return ends[0];
-		close(ends[0]);
-	}
-	why_set(why, "the password cannot be passed on: %s", strerror(errno));
-	return -1;
-}
-
 bool
 password_is_needed(const struct plan *plan)
 {
@@ -269,9 +243,15 @@ bool
 password_supply(struct plan *plan, const char *prefix, const char *password,
     struct why *why)
 {
-	char line[PASSWORD_MAX + 16];
+	int ends[2];
 
-	snprintf(line, sizeof(line), "%s%s", prefix, password);
-	plan->password_fd = make_pipe(line, why);
-	return plan->password_fd > 0;
+	if (pipe2(ends, O_CLOEXEC) != 0)
+		return why_fail(why, "the password cannot be passed on: %s",
+		    strerror(errno));
+	/* The line fits into the pipe's buffer, so nothing waits for a reader.
+	 */
+	(void)dprintf(ends[1], "%s%s\n", prefix, password);
+	close(ends[1]);
+	plan->password_fd = ends[0];
+	return true;
 }

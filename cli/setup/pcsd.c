@@ -17,6 +17,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "cli/check/check_host.h"
+#include "cli/check/findings.h"
 #include "cli/cluster/json_table.h"
 #include "cli/items.h"
 #include "cli/setup/plan_host.h"
@@ -27,6 +29,7 @@
 #include "gauss/settings/fingerprint.h"
 #include "lib/json.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define FILE_MAX (256 * 1024)
@@ -112,8 +115,6 @@ pcsd_host_read(const char *node, struct pcsd_host *ret_host)
 	return is_found;
 }
 
-#define FIELD "device_list="
-
 static bool
 find_answer(struct json_object *root, const char *path, bool *ret_exists)
 {
@@ -166,20 +167,6 @@ store_options(const struct pcsd_host *host)
 	return -1;
 }
 
-static bool
-write_field(const char *const paths[], char *ret_field, size_t size)
-{
-	struct json json =
-	    json_begin(ret_field + strlen(FIELD), size - strlen(FIELD));
-
-	memcpy(ret_field, FIELD, strlen(FIELD));
-	json_open(&json, NULL, '[');
-	for (size_t i = 0; paths[i] != NULL; i++)
-		json_text(&json, NULL, paths[i]);
-	json_close(&json, ']');
-	return json.ok;
-}
-
 /*
  * Like pcs, this function does not verify pcsd's certificate, which is
  * self-signed.
@@ -188,11 +175,10 @@ bool
 pcsd_files_exist(const char *node, const char *const paths[], bool ret_exist[],
     struct why *why)
 {
-	static char field[4 * PATH_MAX];
-	static const char *const argv[] = { "curl", "--disable", "--silent",
-		"--show-error", "--fail", "--insecure", "--globoff",
-		"--noproxy", "*", "--config", "-", "--data-urlencode", field,
-		NULL };
+	static char list[4 * PATH_MAX];
+	struct json json = json_begin(list, sizeof(list));
+	g_autofree char *field = NULL;
+
 	static struct run curl;
 	struct pcsd_host host;
 	bool is_answered;
@@ -200,13 +186,21 @@ pcsd_files_exist(const char *node, const char *const paths[], bool ret_exist[],
 
 	if (!pcsd_host_read(node, &host))
 		return why_fail(why, "pcs has no token for it");
-	fd = write_field(paths, field, sizeof(field)) ? store_options(&host)
-						      : -1;
+	json_open(&json, NULL, '[');
+	for (size_t i = 0; paths[i] != NULL; i++)
+		json_text(&json, NULL, paths[i]);
+	json_close(&json, ']');
+	field = g_strconcat("device_list=", list, NULL);
+	fd = json.ok ? store_options(&host) : -1;
 	explicit_bzero(&host, sizeof(host));
 	if (fd < 0)
 		return why_fail(
 		    why, "the request to its pcsd cannot be written");
-	curl = (struct run){ .argv = argv,
+	curl = (struct run){ .argv = (const char *const[]){ "curl", "--disable",
+				 "--silent", "--show-error", "--fail",
+				 "--insecure", "--globoff", "--noproxy", "*",
+				 "--config", "-", "--data-urlencode", field,
+				 NULL },
 		.input_fd = fd,
 		.deadline = moment_after(moment_now(), PCSD_HOST_REPLY_MS) };
 	is_answered = run(&curl, why);
@@ -218,23 +212,14 @@ pcsd_files_exist(const char *node, const char *const paths[], bool ret_exist[],
 #define OUTPUT_MAX 131072
 
 /*
- * Prefixes of lines in the output of pcs --debug. pcs shows the connection to
- * each node as curl does: "*" begins information about the connection, and "<"
- * a header of the reply.
+ * pcs --debug shows the connection to each node as curl does: "*" begins
+ * information about the connection, and "<" a header of the reply.
  */
-#define REPLY   "Communication debug info for calling: https://"
-#define SUBJECT "subject: "
-#define DATE    "< Date: "
-
-/* Returns true if the output has "n1: Online". */
-static bool
-says_online(const char *text, const char *name)
-{
-	char line[96];
-
-	snprintf(line, sizeof(line), "%s: Online", name);
-	return strstr(text, line) != NULL;
-}
+#define REPLY "Communication debug info for calling: https://"
+#define DATE  "(?i)^< Date: (.*)"
+/* The host name in a certificate that pcsd has generated. The subject of an
+ * administrator's own certificate need not be the host name. */
+#define SUBJECT "^\\*.*subject: (?=.*O=pcsd).*?CN=([^.,; \r\n]*)"
 
 /*
  * Finds the node to which a URL refers, such as
@@ -255,53 +240,27 @@ find_node(const char *url, struct create_facts *facts)
 	return NULL;
 }
 
-/*
- * Takes the host name from the subject of a certificate that pcsd has
- * generated. An administrator's own certificate is ignored, because its subject
- * need not be the host name.
- */
-static void
-parse_subject(const char *subject, size_t n, struct create_pcsd *pcsd)
-{
-	char text[256];
-	const char *name;
-
-	snprintf(text, sizeof(text), "%.*s", (int)n, subject);
-	name = strstr(text, "CN=");
-	if (name == NULL || strstr(text, "O=pcsd") == NULL)
-		return;
-	snprintf(pcsd->hostname, sizeof(pcsd->hostname), "%.*s",
-	    (int)strcspn(name + 3, ".,; \r"), name + 3);
-}
-
-static void
-parse_date(const char *date, int64_t now, struct create_pcsd *pcsd)
-{
-	struct tm tm = { .tm_isdst = 0 };
-
-	if (strptime(date, "%a, %d %b %Y %H:%M:%S GMT", &tm) != NULL)
-		pcsd->ahead_s = (int64_t)timegm(&tm) - now;
-}
-
 void
 pcsd_status_parse(const char *output, int64_t now, struct create_facts *facts)
 {
 	struct create_pcsd *pcsd = NULL;
+	struct text_line at;
 
-	for (size_t n; *output != '\0'; output += n + (output[n] == '\n')) {
-		const char *subject;
+	while (text_next_line(&output, &at)) {
+		g_autofree char *line = g_strndup(at.at, at.length);
+		g_autofree char *name = host_match(SUBJECT, line);
+		g_autofree char *date = host_match(DATE, line);
+		struct tm tm = { .tm_isdst = 0 };
 
-		n = strcspn(output, "\n");
-		subject = memmem(output, n, SUBJECT, strlen(SUBJECT));
-		if (strncmp(output, REPLY, strlen(REPLY)) == 0)
-			pcsd = find_node(output + strlen(REPLY), facts);
-		else if (pcsd == NULL)
-			continue;
-		else if (strncasecmp(output, DATE, strlen(DATE)) == 0)
-			parse_date(output + strlen(DATE), now, pcsd);
-		else if (output[0] == '*' && subject != NULL)
-			parse_subject(
-			    subject, n - (size_t)(subject - output), pcsd);
+		if (g_str_has_prefix(line, REPLY))
+			pcsd = find_node(line + strlen(REPLY), facts);
+		else if (pcsd != NULL && name != NULL)
+			g_strlcpy(pcsd->hostname, name, sizeof(pcsd->hostname));
+		else if (pcsd != NULL && date != NULL &&
+			 strptime(date, "%a, %d %b %Y %H:%M:%S GMT", &tm) !=
+			     NULL)
+			pcsd->ahead_s = (int64_t)timegm(&tm) - now;
+		explicit_bzero(line, at.length); /* it may contain a token */
 	}
 }
 
@@ -325,7 +284,8 @@ pcsd_status_query(struct create_facts *facts)
 	facts->is_authorised = true;
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		facts->is_authorised &=
-		    says_online(output, facts->nodes[i].name);
+		    strstr(output,
+			FORMATTED("%s: Online", facts->nodes[i].name)) != NULL;
 	ended = time(NULL);
 	pcsd_status_parse(output, ended, facts);
 	/*
@@ -348,36 +308,36 @@ pcsd_status_query(struct create_facts *facts)
  * A number that other nodes read through pcsd is stored as empty files: one for
  * each bit that is set, and one more that shows that the number is complete.
  */
-#define FILES    (BITS + 1)
-#define MARK_MAX 64
+#define FILES (BITS + 1)
 
 /*
- * Writes the path of the file for one bit of a stored number. "subject" is the
+ * Returns the path of the file for one bit of a stored number. "subject" is the
  * directory that the number describes, such as GAUSSHOME.
  */
-static void
-format_path(const char *subject, unsigned bit, char ret_path[MARK_MAX])
+static char *
+format_path(const char *subject, unsigned bit)
 {
-	snprintf(ret_path, MARK_MAX, DIRECTORY "/%08" PRIx32 ".%u",
-	    fingerprint_hash(subject), bit);
+	return g_strdup_printf(
+	    DIRECTORY "/%08" PRIx32 ".%u", fingerprint_hash(subject), bit);
+}
+
+/* Creates an empty file, and frees its path. */
+static bool
+write_mark(char *path)
+{
+	int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+
+	g_free(path);
+	return fd >= 0 && close(fd) == 0;
 }
 
 static void
 write_number(const char *subject, uint32_t number)
 {
-	char path[MARK_MAX];
-
-	for (unsigned bit = 0; bit < FILES; bit++) {
-		int fd;
-
-		if (bit < BITS && (number >> bit & 1) == 0)
-			continue;
-		format_path(subject, bit, path);
-		fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-		if (fd < 0)
+	for (unsigned bit = 0; bit < FILES; bit++)
+		if ((bit == BITS || (number >> bit & 1) != 0) &&
+		    !write_mark(format_path(subject, bit)))
 			return;
-		close(fd);
-	}
 }
 
 char *
@@ -388,28 +348,20 @@ pcsd_marks_denial(const char *directory)
 }
 
 static void
-write_denial(const char *directory)
-{
-	g_autofree char *path = pcsd_marks_denial(directory);
-
-	(void)g_file_set_contents(path, "", 0, NULL);
-}
-
-static void
 write_denials(const struct prepare_facts *facts)
 {
 	glob_t found = { 0 };
 
 	if (facts->trial.gausshome[0] != '\0')
-		write_denial(facts->trial.gausshome);
+		(void)write_mark(pcsd_marks_denial(facts->trial.gausshome));
 	if (create_observe_rights(USUAL_DIRECTORY "/" CREATE_UNFINISHED,
 		facts->owner) != RIGHTS_SUFFICE)
-		write_denial(USUAL_DIRECTORY);
+		(void)write_mark(pcsd_marks_denial(USUAL_DIRECTORY));
 	(void)glob(USUAL_DIRECTORY "/*", 0, NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc; i++)
 		if (create_observe_rights(found.gl_pathv[i], facts->owner) !=
 		    RIGHTS_SUFFICE)
-			write_denial(found.gl_pathv[i]);
+			(void)write_mark(pcsd_marks_denial(found.gl_pathv[i]));
 	globfree(&found);
 }
 
@@ -455,17 +407,14 @@ decode_number(const bool exist[FILES])
 struct pcsd_marks
 pcsd_marks_read(const char *node, const char *gausshome, const char *datadir)
 {
-	char texts[2 * FILES][MARK_MAX];
-	const char *paths[2 * FILES + 1] = { NULL };
+	g_auto(GStrv) paths = g_new0(char *, 2 * FILES + 1);
 	bool exist[2 * FILES];
 	struct why why;
 
-	for (unsigned i = 0; i < 2 * FILES; i++) {
-		format_path(
-		    i < FILES ? gausshome : datadir, i % FILES, texts[i]);
-		paths[i] = texts[i];
-	}
-	if (!pcsd_files_exist(node, paths, exist, &why))
+	for (unsigned i = 0; i < 2 * FILES; i++)
+		paths[i] =
+		    format_path(i < FILES ? gausshome : datadir, i % FILES);
+	if (!pcsd_files_exist(node, (const char *const *)paths, exist, &why))
 		return (struct pcsd_marks){ 0, 0 };
 	return (struct pcsd_marks){ decode_number(exist),
 		decode_number(exist + FILES) };
@@ -476,19 +425,15 @@ pcsd_marks_read_watchdog(const char *node, bool *ret_has_device,
     unsigned *ret_watchdog_s, struct why *why)
 {
 	enum { NPATHS = FILES + WATCHDOG_DEVICES_MAX + 1 };
-	char texts[NPATHS][MARK_MAX] = { [NPATHS - 1] = WATCHDOG_DEFAULT };
-	const char *paths[NPATHS + 1] = { NULL };
+	g_auto(GStrv) paths = g_new0(char *, NPATHS + 1);
 	bool exist[NPATHS];
 
-	for (unsigned i = 0; i < NPATHS; i++) {
-		if (i < FILES)
-			format_path(WATCHDOG_DEFAULT, i, texts[i]);
-		else if (i < NPATHS - 1)
-			snprintf(texts[i], MARK_MAX, WATCHDOG_DEFAULT "%u",
-			    i - FILES);
-		paths[i] = texts[i];
-	}
-	if (!pcsd_files_exist(node, paths, exist, why))
+	for (unsigned i = 0; i < NPATHS - 1; i++)
+		paths[i] = i < FILES ? format_path(WATCHDOG_DEFAULT, i)
+				     : g_strdup_printf(
+					   WATCHDOG_DEFAULT "%u", i - FILES);
+	paths[NPATHS - 1] = g_strdup(WATCHDOG_DEFAULT);
+	if (!pcsd_files_exist(node, (const char *const *)paths, exist, why))
 		return false;
 	*ret_watchdog_s = decode_number(exist);
 	*ret_has_device = false;

@@ -14,13 +14,11 @@ struct why;
 /*
  * Converts a file's bytes to UTF-8 text. Accepts UTF-8 with or without a
  * byte-order mark, UTF-16, and all common line ends. Bytes in another encoding
- * are kept; plain_text_is_utf8() detects them. Returns false and sets *why if
+ * are kept. Returns false and sets *why if
  * the file is not text or does not fit.
  */
 bool plain_text_of(const char *bytes, size_t nbytes, char *ret_text,
     size_t size, struct why *why);
-
-bool plain_text_is_utf8(const char *text);
 
 /*
  * Returns the length in bytes of the character at this position, or 0 at the

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/plan.h"
 
+#include <glib.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdio.h>
@@ -11,21 +12,24 @@
 
 #define PASSWORD "{ od -An -N12 -tx1 /dev/urandom | tr -d ' \\n'; echo Aa@1; }"
 
+__attribute__((format(printf, 2, 0))) static void
+add_argument(struct plan *plan, const char *format, va_list ap)
+{
+	struct plan_step *step = plan_step_last(plan);
+
+	plan->is_cut |= step->nargs == PLAN_ARGS_MAX ||
+			vsnprintf(step->args[step->nargs++], PLAN_ARG_MAX,
+			    format, ap) >= PLAN_ARG_MAX;
+}
+
 void
 plan_step_arg(struct plan *plan, const char *format, ...)
 {
-	struct plan_step *step = &plan->steps[plan->nsteps - 1];
 	va_list ap;
-	int n;
 
-	if (step->nargs == PLAN_ARGS_MAX) {
-		plan->is_cut = true;
-		return;
-	}
 	va_start(ap, format);
-	n = vsnprintf(step->args[step->nargs++], PLAN_ARG_MAX, format, ap);
+	add_argument(plan, format, ap);
 	va_end(ap);
-	plan->is_cut |= n < 0 || n >= PLAN_ARG_MAX;
 }
 
 void
@@ -97,26 +101,19 @@ plan_step_add_list(struct plan *plan, const char *list)
 static void
 add_formatted(struct plan *plan, const char *format, va_list ap)
 {
-	char head[PLAN_ARG_MAX], text[PLAN_COMMAND_MAX];
 	size_t begin = 0;
 
 	for (size_t end = 0; format[end] != '\0'; end += format[end] == ' ') {
+		g_autofree char *head = NULL, *text = NULL;
 		va_list values;
-		int n;
 
 		end += strcspn(format + end, " ");
-		snprintf(head, sizeof(head), "%.*s", (int)end, format);
+		head = g_strndup(format, end);
 		va_copy(values, ap);
-		n = end < sizeof(head)
-			? vsnprintf(text, sizeof(text), head, values)
-			: -1;
+		text = g_strdup_vprintf(head, values);
 		va_end(values);
-		if (n < 0 || (size_t)n >= sizeof(text)) {
-			plan->is_cut = true;
-			return;
-		}
 		plan_step_arg(plan, "%s", text + begin);
-		begin = (size_t)n + 1;
+		begin = strlen(text) + 1;
 	}
 }
 
@@ -143,7 +140,7 @@ plan_step_begin_empty(struct plan *plan)
 	    offsetof(struct plan_step, args));
 }
 
-void
+struct plan_step *
 plan_step_begin(struct plan *plan, const char *format, ...)
 {
 	va_list ap;
@@ -152,6 +149,29 @@ plan_step_begin(struct plan *plan, const char *format, ...)
 	va_start(ap, format);
 	add_formatted(plan, format, ap);
 	va_end(ap);
+	return plan_step_last(plan);
+}
+
+struct plan_step *
+plan_step_shell(struct plan *plan, const char *user, const char *format, ...)
+{
+	va_list ap;
+
+	plan_step_begin_empty(plan);
+	va_start(ap, format);
+	add_argument(plan, format, ap);
+	va_end(ap);
+	plan_step_last(plan)->is_shell = true;
+	plan_step_last(plan)->user = user;
+	return plan_step_last(plan);
+}
+
+void
+plan_await_primary(struct plan *plan)
+{
+	if (plan->nsteps > 0 &&
+	    plan_step_last(plan)->await == PLAN_AWAIT_NOTHING)
+		plan_step_last(plan)->await = PLAN_AWAIT_PRIMARY;
 }
 
 struct plan_step *
@@ -167,15 +187,12 @@ plan_step_initdb(struct plan *plan, const char *datadir, const char *owner)
 
 	plan_step_quote(plan, datadir, quoted, sizeof(quoted));
 	plan_step_quote(plan, owner, user, sizeof(user));
-	plan_step_begin_empty(plan);
-	plan_step_arg(plan,
+	plan_step_shell(plan, NULL,
 	    PASSWORD " | gs_initdb -D %s --nodename=dn -E UTF-8 --locale=C "
 		     "-U %s --pwfile=/dev/stdin && echo '" PLAN_STEP_MADE
 		     "' >>%s/postgresql.conf",
-	    quoted, user, quoted);
-	plan_step_last(plan)->is_shell = true;
-	plan_step_last(plan)->awaited =
-	    _("gs_initdb, which can take two minutes");
+	    quoted, user, quoted)
+	    ->awaited = _("gs_initdb, which can take two minutes");
 }
 
 /*

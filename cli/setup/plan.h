@@ -88,7 +88,7 @@ struct plan {
 	char cluster_comment[192];
 	/*
 	 * The value of the resource parameter "local_access" (see
-	 * local_access.h); NULL means its default.
+	 * plan_print.h); NULL means its default.
 	 */
 	const char *local_access;
 	unsigned nnotes;
@@ -112,10 +112,17 @@ struct plan {
 
 /* Starts a new step.  Only the blanks of the format separate arguments: a value
  * remains within its argument, even if it has blanks or is empty. */
-void plan_step_begin(struct plan *plan, const char *format, ...)
+struct plan_step *plan_step_begin(struct plan *plan, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 void plan_step_begin_empty(struct plan *plan);
+
+/* Starts a step that is a shell command.  user is NULL for root. */
+struct plan_step *plan_step_shell(struct plan *plan, const char *user,
+    const char *format, ...) __attribute__((format(printf, 3, 4)));
+
+/* Makes the next step wait for a primary, unless the last one waits already. */
+void plan_await_primary(struct plan *plan);
 
 /* Adds arguments to the last step, as plan_step_begin() does. */
 void plan_step_add(struct plan *plan, const char *format, ...)

@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/plan_apply.h"
 
+#include <glib.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/check/check_host.h"
+#include "cli/check/findings.h"
 #include "cli/cluster/inquiry.h"
 #include "cli/items.h"
 #include "cli/setup/await_database.h"
@@ -20,130 +23,66 @@
 #include "lib/why.h"
 #include "protocol/keeper_calls.h"
 
-#define PROMPT    "Password: "
-#define MARK      "Error: "
-#define NAMES_MAX 512
-
 /*
  * Errors of pcs that get GaussHA's own message, because pcs suggests no remedy,
  * or one that would destroy a cluster.  The message lists the affected nodes
  * between the texts `begin` and `end`.
  */
 static const struct {
-	const char *error;
-	/* pcs prints the node's name before this text, not after it. */
-	bool follows_node;
+	const char *error; /* a pattern, whose group is the node */
 	const char *begin, *end;
 } known_errors[] = {
-	{ "Unable to communicate with ", false, N_("pcsd does not answer on "),
+	{ "Unable to communicate with (.*)", N_("pcsd does not answer on "),
 	    N_(": run gaussha prepare there") },
-	{ ": Username and/or password is incorrect", true,
+	{ "(.*?): Username and/or password is incorrect",
 	    N_("hacluster has another password on "),
 	    N_(": type that one, or change it there with passwd hacluster") },
 	/* Debian's example cluster causes this error; see plan_host.h. */
-	{ " not known to pcs", true, "",
+	{ "(.*?) not known to pcs", "",
 	    N_(" not known to pcs: run gaussha prepare on every node, then repeat this command") },
-	{ ": The host seems to be in a cluster already", true,
+	{ "(.*?): The host seems to be in a cluster already",
 	    N_("a cluster exists already on "),
 	    N_(": to add a node to it, see doc/replace-node.md; gaussha prepare there removes Debian's example cluster; only if no database needs it, type pcs cluster destroy there") },
 };
 
 /* Lines of pcs that only summarise its other errors. */
-static const char *const summaries[] = { "Errors have occurred",
-	"Some nodes are already in a cluster", "None of hosts is known" };
+#define SUMMARIES                                                              \
+	"Errors have occurred|Some nodes are already in a cluster|None of hosts is known"
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-
-/* Finds the next error and advances *output.  Returns false at the end. */
-static bool
-next_error(const char **output, char ret_error[NAMES_MAX])
-{
-	while (**output != '\0') {
-		const char *line = *output;
-		size_t n = strcspn(line, "\r\n");
-
-		*output += n + (line[n] != '\0');
-		/* pcs's password prompt has no newline, so an error may follow
-		 * on the same line. */
-		if (strncmp(line, PROMPT, strlen(PROMPT)) == 0) {
-			line += strlen(PROMPT);
-			n -= strlen(PROMPT);
-		}
-		if (strncmp(line, MARK, strlen(MARK)) != 0)
-			continue;
-		snprintf(ret_error, NAMES_MAX, "%.*s", (int)(n - strlen(MARK)),
-		    line + strlen(MARK));
-		return true;
-	}
-	return false;
-}
-
-__attribute__((format(printf, 3, 4))) static void
-append_cause(char *causes, size_t size, const char *format, ...)
-{
-	char cause[WHY_MAX];
-	va_list args;
-
-	va_start(args, format);
-	vsnprintf(cause, sizeof(cause), _(format), args);
-	va_end(args);
-	(void)text_append(
-	    causes, size, "%s%s", causes[0] == '\0' ? "" : "; ", cause);
-}
-
-/* Returns true if the error is known_errors[k], and adds its node to the
- * names. */
-static bool
-is_known(const char *error, size_t k, char names[NAMES_MAX])
-{
-	const char *at = strstr(error, known_errors[k].error);
-	char name[NAMES_MAX];
-	size_t used = strlen(names);
-
-	if (at == NULL)
-		return false;
-	if (known_errors[k].follows_node)
-		snprintf(name, sizeof(name), "%.*s", (int)(at - error), error);
-	else
-		TEXT_COPY(name, at + strlen(known_errors[k].error));
-	if (!items_have(names, name))
-		snprintf(names + used, NAMES_MAX - used, "%s%s",
-		    used > 0 ? ", " : "", name);
-	return true;
-}
-
-static bool
-is_summary(const char *error)
-{
-	for (size_t i = 0; i < COUNT(summaries); i++)
-		if (strncmp(error, summaries[i], strlen(summaries[i])) == 0)
-			return true;
-	return false;
-}
+/* pcs's password prompt has no newline, so an error may follow on that line. */
+#define ERROR "^(?:Password: )?Error: (?!" SUMMARIES ")(.*)"
 
 bool
 plan_find_pcs_cause(const char *output, char *ret_causes, size_t size)
 {
-	char error[NAMES_MAX], names[COUNT(known_errors)][NAMES_MAX] = { "" };
-	char others[NAMES_MAX] = "";
+	g_auto(GStrv) lines = g_strsplit_set(output, "\r\n", -1);
+	g_autoptr(GString) causes = g_string_new("");
+	char names[G_N_ELEMENTS(known_errors)][WHY_MAX] = { "" };
 
-	while (next_error(&output, error)) {
+	for (char **line = lines; *line != NULL; line++) {
+		g_autofree char *error = host_match(ERROR, *line);
+		g_autofree char *node = NULL;
 		size_t k = 0;
 
-		while (k < COUNT(known_errors) && !is_known(error, k, names[k]))
+		if (error == NULL)
+			continue;
+		while (
+		    k < G_N_ELEMENTS(known_errors) &&
+		    (node = host_match(known_errors[k].error, error)) == NULL)
 			k++;
-		if (k == COUNT(known_errors) && !is_summary(error))
-			append_cause(others, sizeof(others), "%s", error);
+		if (node == NULL)
+			g_string_append_printf(causes, "; %s", error);
+		else if (!items_have(names[k], node))
+			items_join(names[k], WHY_MAX, node);
 	}
-	ret_causes[0] = '\0';
-	for (size_t k = 0; k < COUNT(known_errors); k++)
+	for (size_t k = G_N_ELEMENTS(known_errors); k-- > 0;)
 		if (names[k][0] != '\0')
-			append_cause(ret_causes, size, "%s%s%s",
-			    _(known_errors[k].begin), names[k],
-			    _(known_errors[k].end));
-	if (others[0] != '\0')
-		append_cause(ret_causes, size, "%s", others);
-	return ret_causes[0] != '\0';
+			g_string_prepend(causes,
+			    FORMATTED("; %s%s%s", _(known_errors[k].begin),
+				names[k], _(known_errors[k].end)));
+	g_strlcpy(ret_causes, causes->len > 0 ? causes->str + strlen("; ") : "",
+	    size);
+	return causes->len > 0;
 }
 
 /*
@@ -153,20 +92,6 @@ plan_find_pcs_cause(const char *output, char *ret_causes, size_t size)
 #define STEP_MS  300000
 #define RULES_MS 60000
 
-static void
-print_output(const char *text)
-{
-	static char line[RUN_OUTPUT_MAX];
-
-	while (*text != '\0') {
-		size_t n = strcspn(text, "\n");
-
-		snprintf(line, sizeof(line), "#   %.*s", (int)n, text);
-		output_line(stdout, line);
-		text += n + (text[n] == '\n');
-	}
-}
-
 /* Prints the output of a failed step.  For pcs it also replaces *why, which has
  * only the last line of the output, with the real errors. */
 static void
@@ -174,8 +99,11 @@ explain_failure(
     const struct plan_step *step, const struct run *tool, struct why *why)
 {
 	char causes[WHY_MAX / 2];
+	struct text_line line;
 
-	print_output(tool->output);
+	for (const char *rest = tool->output; text_next_line(&rest, &line);)
+		output_line_format(
+		    stdout, "#   %.*s", (int)line.length, line.at);
 	if (strcmp(step->args[0], "pcs") == 0 && tool->exit_status > 0 &&
 	    plan_find_pcs_cause(tool->output, causes, sizeof(causes)))
 		why_set(why, "pcs ended with status %d: %s", tool->exit_status,
@@ -265,22 +193,16 @@ run_step(const struct plan *plan, const struct plan_step *step, struct why *why)
 	return done && await_database(plan->database, step->await, why);
 }
 
-static void
-announce_step(const struct plan *plan, unsigned i)
-{
-	if (!plan->is_printed)
-		plan_print_steps(plan, i, i + 1, stdout);
-	else if (plan->steps[i].why != NULL)
-		language_print(stdout, "# %s\n", plan->steps[i].why);
-	(void)fflush(stdout);
-}
-
 bool
 plan_apply_step(const struct plan *plan, unsigned i, struct why *why)
 {
 	if (!plan_check(plan, why))
 		return false;
-	announce_step(plan, i);
+	if (!plan->is_printed)
+		plan_print_steps(plan, i, i + 1, stdout);
+	else if (plan->steps[i].why != NULL)
+		language_print(stdout, "# %s\n", plan->steps[i].why);
+	(void)fflush(stdout);
 	if (run_step(plan, &plan->steps[i], why))
 		return true;
 	if (plan->is_printed)
@@ -304,6 +226,16 @@ plan_last_act(unsigned action)
 	return (struct driver_step){
 		.verdict = DRIVER_ACT, .action = action, .is_last = true
 	};
+}
+
+struct driver_step
+plan_next_act(const struct plan *plan, const struct driver_attempt *attempt)
+{
+	unsigned ndone =
+	    attempt->nacts > 0 ? attempt->last.target : plan->nfirst;
+
+	return ndone < plan->nsteps ? plan_act(PLAN_RUN_STEP, ndone + 1)
+				    : plan_last_act(PLAN_CONCLUDE);
 }
 
 void

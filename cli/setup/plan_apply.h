@@ -11,6 +11,7 @@
 #include "cli/driver.h"
 
 struct plan;
+
 struct why;
 
 /*
@@ -34,6 +35,14 @@ struct driver_step plan_act(unsigned action, unsigned ndone);
 
 /* Like plan_act(), but for the command's last act. */
 struct driver_step plan_last_act(unsigned action);
+
+/*
+ * Returns the act that runs the plan's next step, or the last act if none is
+ * left. The command's actions begin with these two. Pure.
+ */
+enum { PLAN_RUN_STEP, PLAN_CONCLUDE, PLAN_OWN_ACTIONS };
+struct driver_step plan_next_act(
+    const struct plan *plan, const struct driver_attempt *attempt);
 
 /*
  * Sets up the confirmation prompt for a plan that has been printed. After the

@@ -2,6 +2,7 @@
 #include "cli/setup/plan_host.h"
 
 #include <arpa/inet.h>
+#include <glib.h>
 #include <limits.h>
 #include <netdb.h>
 #include <stdio.h>
@@ -11,6 +12,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/check/check_host.h"
+#include "cli/check/findings.h"
 #include "cli/cluster/corosync_settings.h"
 #include "cli/items.h"
 #include "gauss/files/mot_files.h"
@@ -25,10 +28,7 @@
 static bool
 has_server(const char *gausshome)
 {
-	char path[PLAN_GAUSSHOME_MAX + 16];
-
-	snprintf(path, sizeof(path), "%s/bin/gaussdb", gausshome);
-	return access(path, X_OK) == 0;
+	return access(FORMATTED("%s/bin/gaussdb", gausshome), X_OK) == 0;
 }
 
 static void
@@ -49,6 +49,32 @@ find_gausshome(const struct instance *owner, struct plan_host *local)
 	local->is_guess = !has_server(USUAL_GAUSSHOME);
 }
 
+bool
+host_is_loopback(const char *address)
+{
+	return g_str_has_prefix(address, "127.") || strcmp(address, "::1") == 0;
+}
+
+char **
+host_resolve(const char *name, int *ret_error)
+{
+	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
+	GPtrArray *addresses = g_ptr_array_new();
+	struct addrinfo *found = NULL;
+	char text[64];
+
+	*ret_error = getaddrinfo(name, NULL, &hints, &found);
+	for (const struct addrinfo *at = found; at != NULL; at = at->ai_next)
+		if (getnameinfo(at->ai_addr, at->ai_addrlen, text, sizeof(text),
+			NULL, 0, NI_NUMERICHOST) == 0 &&
+		    !host_is_loopback(text))
+			g_ptr_array_add(addresses, g_strdup(text));
+	if (found != NULL)
+		freeaddrinfo(found);
+	g_ptr_array_add(addresses, NULL);
+	return (char **)g_ptr_array_free(addresses, FALSE);
+}
+
 static void
 add_address(struct plan_host *local, const char *node, const char *address)
 {
@@ -57,7 +83,7 @@ add_address(struct plan_host *local, const char *node, const char *address)
 	/* Skips loopback addresses: a host's own name may resolve to one, and
 	 * Debian's default corosync.conf contains one. */
 	if (local->naddresses == PLAN_ADDRESSES_MAX ||
-	    strncmp(address, "127.", 4) == 0 || strcmp(address, "::1") == 0)
+	    host_is_loopback(address))
 		return;
 	TEXT_COPY(added->node, node);
 	snprintf(added->address, sizeof(added->address), "%.63s", address);
@@ -71,20 +97,12 @@ add_address(struct plan_host *local, const char *node, const char *address)
 static void
 add_link(struct plan_host *local, const char *node, const char *link)
 {
-	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
-	struct addrinfo *found = NULL;
+	int error;
+	g_auto(GStrv) found = host_resolve(link, &error);
 
 	add_address(local, node, link);
-	if (items_is_ip(link) || getaddrinfo(link, NULL, &hints, &found) != 0)
-		return;
-	for (const struct addrinfo *at = found; at != NULL; at = at->ai_next) {
-		char address[64];
-
-		if (getnameinfo(at->ai_addr, at->ai_addrlen, address,
-			sizeof(address), NULL, 0, NI_NUMERICHOST) == 0)
-			add_address(local, node, address);
-	}
-	freeaddrinfo(found);
+	for (char **at = found; *at != NULL && !items_is_ip(link); at++)
+		add_address(local, node, *at);
 }
 
 void
@@ -102,11 +120,9 @@ plan_host_add_nodes(const struct settings *corosync, struct plan_host *local)
 		if (name == NULL || items_is_ip(name))
 			continue;
 		for (unsigned link = 0; link < SETTINGS_LINKS_MAX; link++) {
-			char what[16];
-			const char *address;
+			const char *address = settings_of_node(
+			    corosync, node, FORMATTED("ring%u_addr", link));
 
-			snprintf(what, sizeof(what), "ring%u_addr", link);
-			address = settings_of_node(corosync, node, what);
 			if (address != NULL)
 				add_link(local, name, address);
 		}
@@ -121,6 +137,7 @@ plan_host_read_cluster(struct plan_host *local)
 {
 	static struct settings corosync;
 
+	memset(local, 0, sizeof(*local));
 	if (settings_read(&corosync))
 		plan_host_add_nodes(&corosync, local);
 }
@@ -130,13 +147,12 @@ plan_host_observe(const char *datadir, struct plan_host *ret_local)
 {
 	static struct instance owner;
 
-	memset(ret_local, 0, sizeof(*ret_local));
+	plan_host_read_cluster(ret_local);
 	/* Ignore a failure: datadir need not exist on this host. */
 	(void)owner_find(datadir, &owner);
 	find_gausshome(&owner, ret_local);
 	if (instance_storage_is_supported(&owner, &ret_local->unsupported))
 		(void)mot_files_are_supported(&owner, &ret_local->unsupported);
-	plan_host_read_cluster(ret_local);
 }
 
 const char *
@@ -151,15 +167,14 @@ plan_host_find_node(const struct plan_host *local, const char *address)
 void
 host_usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX])
 {
-	char server[PATH_MAX];
 	struct account account;
 	struct stat st;
 
 	strcpy(ret_owner, USUAL_OWNER);
 	if (stat(gausshome, &st) != 0)
 		return;
-	snprintf(server, sizeof(server), "%s/bin/gaussdb", gausshome);
-	if (st.st_uid == 0 && (access(server, F_OK) != 0 ||
+
+	if (st.st_uid == 0 && (!has_server(gausshome) ||
 				  account_find_named(USUAL_OWNER, &account) ||
 				  stat(USUAL_DIRECTORY, &st) != 0))
 		return;
@@ -167,7 +182,20 @@ host_usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX])
 		memcpy(ret_owner, account.name, sizeof(account.name));
 }
 
-#define CONF_MAX 65536
+void
+host_find_usual_owner(const char *datadir, char ret_owner[ACCOUNT_NAME_MAX])
+{
+	static struct plan_host local;
+
+	plan_host_observe(datadir, &local);
+	host_usual_owner(local.gausshome, ret_owner);
+}
+
+bool
+host_has_programs(const char *owner)
+{
+	return HOST_SUCCEEDS("su", "-", owner, "-c", "command -v gs_initdb");
+}
 
 bool
 host_is_debian_example(const char *text)
@@ -185,43 +213,29 @@ host_is_debian_example(const char *text)
 bool
 host_has_debian_example(void)
 {
-	static char text[CONF_MAX];
-
-	return small_file_read(
-		   "/etc/corosync", "corosync.conf", text, sizeof(text)) > 0 &&
-	       host_is_debian_example(text);
+	return host_is_debian_example(
+	    host_read_file("/etc/corosync", "corosync.conf"));
 }
-
-#define ROUTES_MAX 65536
 
 bool
 host_parse_default_route(const char *text, char ret_gateway[64])
 {
-	for (; *text != '\0'; text += strcspn(text, "\n") + 1) {
-		unsigned destination, gateway;
-		struct in_addr address;
+	g_autofree char *hex =
+	    host_match("^\\S+\\s+0{8}\\s+(?!0{8})([0-9A-F]{8})", text);
+	/* The kernel prints the address in network byte order. */
+	struct in_addr address = {
+		hex != NULL ? (in_addr_t)strtoul(hex, NULL, 16) : 0
+	};
 
-		if (sscanf(text, "%*s %8x %8x", &destination, &gateway) == 2 &&
-		    destination == 0 && gateway != 0) {
-			/* The kernel prints the address in network byte order,
-			 * so it needs no conversion. */
-			address.s_addr = gateway;
-			return inet_ntop(AF_INET, &address, ret_gateway, 64) !=
-			       NULL;
-		}
-		if (text[strcspn(text, "\n")] == '\0')
-			break;
-	}
-	return false;
+	return hex != NULL &&
+	       inet_ntop(AF_INET, &address, ret_gateway, 64) != NULL;
 }
 
 bool
 host_find_default_route(char ret_gateway[64])
 {
-	static char text[ROUTES_MAX];
-
-	return small_file_read("/proc/net", "route", text, sizeof(text)) > 0 &&
-	       host_parse_default_route(text, ret_gateway);
+	return host_parse_default_route(
+	    host_read_file("/proc/net", "route"), ret_gateway);
 }
 
 #define MODULES "/var/lib/selinux/targeted/active/modules"
@@ -229,32 +243,14 @@ host_find_default_route(char ret_gateway[64])
 static bool
 exists(const char *root, const char *name)
 {
-	char path[PATH_MAX];
-
-	snprintf(path, sizeof(path), "%s%s", root, name);
-	return access(path, F_OK) == 0;
-}
-
-static bool
-is_enforcing(const char *root)
-{
-	char path[PATH_MAX];
-	FILE *file;
-	int first;
-
-	snprintf(path, sizeof(path), "%s/sys/fs/selinux/enforce", root);
-	file = fopen(path, "re");
-	if (file == NULL)
-		return false;
-	first = fgetc(file);
-	fclose(file);
-	return first == '1';
+	return access(FORMATTED("%s%s", root, name), F_OK) == 0;
 }
 
 bool
 host_selinux_confines_daemons(const char *root)
 {
-	return is_enforcing(root) && exists(root, MODULES "/100") &&
+	return host_read_file(root, "sys/fs/selinux/enforce")[0] == '1' &&
+	       exists(root, MODULES "/100") &&
 	       (!exists(root, MODULES "/100/unconfined") ||
 		   exists(root, MODULES "/disabled/unconfined"));
 }

@@ -44,6 +44,12 @@ void plan_host_observe(const char *datadir, struct plan_host *ret_local);
 /* Reads only the nodes, from corosync.conf. */
 void plan_host_read_cluster(struct plan_host *local);
 
+/* Returns the numeric addresses of a host other than loopback addresses, which
+ * the caller frees with g_strfreev().  *ret_error is that of getaddrinfo(). */
+char **host_resolve(const char *name, int *ret_error);
+
+bool host_is_loopback(const char *address);
+
 /* Adds all addresses of all nodes in corosync's settings, and resolves host
  * names. */
 void plan_host_add_nodes(
@@ -66,26 +72,24 @@ const char *plan_host_find_node(
 
 void host_usual_owner(const char *gausshome, char ret_owner[ACCOUNT_NAME_MAX]);
 
-/*
- * The next two functions detect the example cluster that Debian's package of
- * corosync configures. That cluster consists of this host alone, but pcs
- * mistakes it for a real one, and "pcs host auth" then stores no hosts.
- */
+/* As host_usual_owner(), for the programs that plan_host_observe() finds. */
+void host_find_usual_owner(
+    const char *datadir, char ret_owner[ACCOUNT_NAME_MAX]);
 
-/* Returns true if this text of corosync.conf is Debian's example. Pure. */
+/* Returns true if the owner's login shell finds openGauss's programs. */
+bool host_has_programs(const char *owner);
+
+/*
+ * Returns true if this text of corosync.conf is the example of Debian's
+ * package. That cluster consists of this host alone, but pcs mistakes it for a
+ * real one, and "pcs host auth" then stores no hosts. Pure.
+ */
 bool host_is_debian_example(const char *text);
 
-/* Returns true if /etc/corosync/corosync.conf is Debian's example. */
 bool host_has_debian_example(void);
 
-/*
- * The next two functions find the gateway of this host's default route.
- */
-
-/*
- * Parses the text of /proc/net/route. Returns false if it has no default route.
- * Pure.
- */
+/* Finds the gateway of the default route in the text of /proc/net/route.
+ * Returns false if there is none. Pure. */
 bool host_parse_default_route(const char *text, char ret_gateway[64]);
 
 bool host_find_default_route(char ret_gateway[64]);

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/plan_print.h"
 
+#include <glib.h>
 #include <string.h>
 
 #include "cli/cluster/inquiry.h"
 #include "cli/cluster/status_lookup.h"
-#include "cli/setup/local_access.h"
 #include "cli/setup/plan.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
@@ -24,47 +24,20 @@ plan_format_step(const struct plan_step *step, char ret_line[PLAN_COMMAND_MAX])
 	return true;
 }
 
-void
-plan_print_arg(const char *text, FILE *out)
-{
-	/*
-	 * The buffer is large enough for the longest text, the list of
-	 * gateways, which needs no escapes.
-	 */
-	char word[PLAN_ARG_MAX * 4 + 3];
-
-	(void)shell_words_quote(text, word, sizeof(word));
-	fputs(word, out);
-}
-
 static void
 print_command(const struct plan_step *step, FILE *out)
 {
-	if (step->is_shell) {
-		fprintf(out, "%s\n", step->args[0]);
-		return;
-	}
-	for (unsigned w = 0; w < step->nargs; w++) {
-		if (w > 0)
-			fputc(' ', out);
-		plan_print_arg(step->args[w], out);
-	}
-	fputc('\n', out);
-}
-
-static void
-print_as(const struct plan_step *step, FILE *out)
-{
-	static char line[PLAN_COMMAND_MAX], command[PLAN_COMMAND_MAX];
+	static char line[PLAN_COMMAND_MAX], quoted[PLAN_COMMAND_MAX];
 	const char *const as[] = { "su", "-", step->user, "-c", line, NULL };
 
 	(void)plan_format_step(step, line);
-	(void)shell_words_join(as, command, sizeof(command));
-	fputs(command, out);
-	if (step->input != NULL) {
-		(void)shell_words_quote(step->input, command, sizeof(command));
-		fprintf(out, " <%s", command);
-	}
+	fputs(step->user != NULL && shell_words_join(as, quoted, sizeof(quoted))
+		  ? quoted
+		  : line,
+	    out);
+	if (step->input != NULL &&
+	    shell_words_quote(step->input, quoted, sizeof(quoted)))
+		fprintf(out, " <%s", quoted);
 	fputc('\n', out);
 }
 
@@ -82,10 +55,8 @@ plan_print_steps(const struct plan *plan, unsigned from, unsigned to, FILE *out)
 
 		if (step->why != NULL)
 			language_print(out, "# %s\n", step->why);
-		if (step->user != NULL)
-			print_as(step, out);
-		else
-			print_command(step, out);
+
+		print_command(step, out);
 		if (step->await == PLAN_AWAIT_PRIMARY)
 			language_print(out,
 			    "# wait until \"gaussha status\" shows the "
@@ -104,6 +75,26 @@ plan_print_notes(const struct plan *plan, FILE *out)
 		language_line(out, "# Note: %s.", plan->notes[i].text);
 }
 
+static const struct {
+	const char *value, *meaning;
+} choices[] = {
+	{ "owner",
+	    N_("they cannot connect by TCP, and their sessions end; choose it if no application runs on a node") },
+	{ "vip",
+	    N_("they connect by the virtual IP only, but there even as the superuser; their other TCP sessions end") },
+	{ "all", N_("no filter: they can log in as the database's superuser") },
+};
+
+void
+plan_set_access(struct plan *plan, const char *value)
+{
+	g_autofree char *word = NULL;
+
+	plan->local_access = value != NULL ? value : "owner";
+	word = g_strconcat("local_access=", plan->local_access, NULL);
+	plan_step_insert(plan, "replication_access=nodes", word);
+}
+
 void
 plan_print_access(const struct plan *plan, FILE *out)
 {
@@ -115,7 +106,13 @@ plan_print_access(const struct plan *plan, FILE *out)
 	    "#     pcs resource update %s replication_access=\"nodes ADDRESS...\"\n"
 	    "# Without enable_thread_pool=on the clients' port has the same risk: see gaussha check.\n",
 	    name);
-	local_access_print(plan, out);
+	language_print(out,
+	    "# local_access limits the nodes' users other than root and the database's owner.\n"
+	    "# It is %s here; --local-access chooses another value:\n",
+	    plan->local_access != NULL ? plan->local_access : "owner");
+	for (size_t i = 0; i < G_N_ELEMENTS(choices); i++)
+		fprintf(out, "#     %-6s %s\n", choices[i].value,
+		    _(choices[i].meaning));
 }
 
 void

@@ -16,9 +16,6 @@ struct status_database;
 bool plan_format_step(
     const struct plan_step *step, char ret_line[PLAN_COMMAND_MAX]);
 
-/* Prints one argument, quoted for the shell. */
-void plan_print_arg(const char *text, FILE *out);
-
 /*
  * Prints the commands from index "from" up to, but not including, "to". If
  * something did not fit into the plan, prints only that error.
@@ -27,6 +24,12 @@ void plan_print_steps(
     const struct plan *plan, unsigned from, unsigned to, FILE *out);
 
 void plan_print_notes(const struct plan *plan, FILE *out);
+
+/*
+ * Adds local_access=value to the step that creates the database's resource.
+ * NULL means the default, owner. Pure.
+ */
+void plan_set_access(struct plan *plan, const char *value);
 
 /*
  * Prints the consequences of replication_access=nodes and of the parameter

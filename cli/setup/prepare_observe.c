@@ -3,6 +3,7 @@
 
 #include <ctype.h>
 #include <dlfcn.h>
+#include <glib.h>
 #include <glob.h>
 #include <shadow.h>
 #include <stdio.h>
@@ -32,39 +33,22 @@
 #define ZONES_MAX (1024 * 1024)
 
 static bool
-succeeds(const char *const argv[])
-{
-	static struct run tool;
-	struct why why;
-
-	return tool_run(argv, &tool, &why);
-}
-
-static bool
 has_unit(const char *name)
 {
-	static const char *const directories[] = { "/usr/lib/systemd/system",
-		"/lib/systemd/system", "/etc/systemd/system" };
-	char path[128];
-
-	for (size_t i = 0; i < sizeof(directories) / sizeof(directories[0]);
-	     i++) {
-		snprintf(
-		    path, sizeof(path), "%s/%s.service", directories[i], name);
-		if (access(path, F_OK) == 0)
-			return true;
-	}
-	return false;
+	return access(FORMATTED("/usr/lib/systemd/system/%s.service", name),
+		   F_OK) == 0 ||
+	       access(FORMATTED("/lib/systemd/system/%s.service", name),
+		   F_OK) == 0 ||
+	       access(FORMATTED("/etc/systemd/system/%s.service", name),
+		   F_OK) == 0;
 }
 
 static struct prepare_service
 observe_service(const char *name)
 {
-	const char *const enabled[] = { "systemctl", "is-enabled", name, NULL };
-	const char *const active[] = { "systemctl", "is-active", name, NULL };
-
 	return (struct prepare_service){ name,
-		succeeds(enabled) && succeeds(active) };
+		HOST_SUCCEEDS("systemctl", "is-enabled", name) &&
+		    HOST_SUCCEEDS("systemctl", "is-active", name) };
 }
 
 static void
@@ -78,7 +62,7 @@ observe_clock(struct prepare_facts *facts)
 	    proc_daemon_runs("systemd-timesyncd", "systemd-timesync") ||
 	    proc_daemon_runs("ntpd", "ntp") ||
 	    proc_daemon_runs("ntpd", "ntpsec");
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
+	for (size_t i = 0; i < G_N_ELEMENTS(names); i++)
 		if (facts->clock.name == NULL && has_unit(names[i]))
 			facts->clock = observe_service(names[i]);
 }
@@ -94,12 +78,10 @@ mentions(const char *text, const char *item)
 	size_t n = isdigit((unsigned char)item[0]) ? strcspn(item, "-/")
 						   : strlen(item);
 
-	for (const char *at = text; *at != '\0'; at++)
-		if (strncmp(at, item, n) == 0 &&
-		    !isalnum((unsigned char)at[n]) &&
-		    (at == text || !isalnum((unsigned char)at[-1])))
-			return true;
-	return false;
+	return host_matches(
+	    FORMATTED(
+		"(?<![[:alnum:]])\\Q%.*s\\E(?![[:alnum:]])", (int)n, item),
+	    text);
 }
 
 /*
@@ -113,12 +95,11 @@ query_zone(const char *kind, const char *item, bool is_permanent,
 {
 	static struct run tool;
 	struct why why;
-	char option[PREPARE_RULE_MAX + 32];
+	const char *option = FORMATTED("--query-%s=%s", kind, item);
 	const char *const permanent[] = { "firewall-cmd", "--permanent", option,
 		NULL };
 	const char *const running[] = { "firewall-cmd", option, NULL };
 
-	snprintf(option, sizeof(option), "--query-%s=%s", kind, item);
 	if (facts->firewall_error.text[0] != '\0')
 		return false;
 	if (tool_run(is_permanent ? permanent : running, &tool, &why))
@@ -126,13 +107,6 @@ query_zone(const char *kind, const char *item, bool is_permanent,
 	if (tool.exit_status < 0)
 		facts->firewall_error = why;
 	return false;
-}
-
-static bool
-default_zone_has(
-    const char *kind, const char *item, struct prepare_facts *facts)
-{
-	return query_zone(kind, item, true, facts);
 }
 
 /*
@@ -144,7 +118,7 @@ static bool
 is_open(const char *zones, const char *kind, const char *item,
     struct prepare_facts *facts)
 {
-	if (default_zone_has(kind, item, facts))
+	if (query_zone(kind, item, true, facts))
 		return true;
 	facts->is_narrowed |= mentions(zones, item);
 	return false;
@@ -164,8 +138,8 @@ observe_cluster_service(const char *zones, struct prepare_facts *facts)
 	facts->has_sets[1] =
 	    access(FIREWALLD_SET_FILE(FIREWALLD_SET_IPV6), F_OK) == 0;
 	facts->has_order = access(FIREWALLD_ORDER_FILE, F_OK) == 0;
-	facts->has_service_rules = default_zone_has(
-	    "rich-rule", FIREWALLD_SERVICE_RULE(FIREWALLD_SET_IPV6), facts);
+	facts->has_service_rules = query_zone("rich-rule",
+	    FIREWALLD_SERVICE_RULE(FIREWALLD_SET_IPV6), true, facts);
 	facts->opens_service = is_open(facts->has_service_rules ? "" : zones,
 	    "service", FIREWALLD_SERVICE, facts);
 	facts->is_open = facts->opens_service ||
@@ -198,13 +172,13 @@ observe_firewall(unsigned port, struct prepare_facts *facts)
 	snprintf(
 	    item, sizeof(item), "%u-%u/tcp", port, port + INSTANCE_PORTS_ABOVE);
 	facts->admits_clients = facts->admits_nodes =
-	    default_zone_has("port", item, facts);
+	    query_zone("port", item, true, facts);
 	if (facts->admits_nodes)
 		return;
 	snprintf(item, sizeof(item), "%u/tcp", port);
 	facts->admits_clients = is_open(zones, "port", item, facts);
 	decide_prepare_rule(FIREWALLD_SET_IPV6, port, item);
-	facts->admits_nodes = default_zone_has("rich-rule", item, facts);
+	facts->admits_nodes = query_zone("rich-rule", item, true, facts);
 	facts->lacks_reload =
 	    facts->admits_nodes && !query_zone("rich-rule", item, false, facts);
 	facts->is_serving = sockets_have_other_listener(port, 1, (uid_t)-1);
@@ -247,15 +221,6 @@ prepare_observe_same_password(const char *user, const char *password)
 	return hash != NULL && strcmp(hash, entry->sp_pwdp) == 0;
 }
 
-static bool
-has_initdb(const char *gausshome)
-{
-	char path[PLAN_GAUSSHOME_MAX + 32];
-
-	snprintf(path, sizeof(path), "%s/bin/gs_initdb", gausshome);
-	return access(path, X_OK) == 0;
-}
-
 static void
 try_programs(
     const char *gausshome, bool is_in_path, struct prepare_facts *facts)
@@ -282,32 +247,31 @@ prepare_observe_installed(struct prepare_facts *facts)
 static void
 observe_directory(uid_t uid, struct prepare_facts *facts)
 {
-	const char *const writes[] = { "su", "-", facts->owner, "-c",
-		"test -w " PREPARE_DIRECTORY " || find " PREPARE_DIRECTORY
-		"/ -maxdepth 1 -mindepth 1 -xtype d -writable | grep -q .",
-		NULL };
+	static const char writes[] =
+	    "test -w " PREPARE_DIRECTORY " || find " PREPARE_DIRECTORY
+	    "/ -maxdepth 1 -mindepth 1 -xtype d -writable | grep -q .";
 	struct account user;
 
 	if (!account_find(uid, &user))
 		snprintf(user.name, sizeof(user.name), "%u", (unsigned)uid);
 	if (strcmp(user.name, facts->owner) != 0 &&
-	    (!facts->has_owner || !succeeds(writes)))
+	    (!facts->has_owner ||
+		!HOST_SUCCEEDS("su", "-", facts->owner, "-c", writes)))
 		strcpy(facts->directory_user, user.name);
 }
 
 static void
 observe_owner(const struct plan_host *local, struct prepare_facts *facts)
 {
-	const char *const find[] = { "su", "-", facts->owner, "-c",
-		"command -v gs_initdb", NULL };
 	struct account account;
 	struct stat st;
 
 	host_usual_owner(local->gausshome, facts->owner);
 	facts->lacks_status_group = account_lacks_status_group(facts->owner);
 	facts->has_owner = account_find_named(facts->owner, &account);
-	facts->has_programs = facts->has_owner && succeeds(find);
-	if (has_initdb(local->gausshome))
+	facts->has_programs =
+	    facts->has_owner && host_has_programs(facts->owner);
+	if (access(FORMATTED("%s/bin/gs_initdb", local->gausshome), X_OK) == 0)
 		strcpy(facts->gausshome, local->gausshome);
 	facts->has_unpacked = access(PREPARE_UNPACKED, F_OK) == 0;
 	facts->has_directory = stat(PREPARE_DIRECTORY, &st) == 0;
@@ -322,23 +286,11 @@ observe_owner(const struct plan_host *local, struct prepare_facts *facts)
 	try_programs(facts->gausshome, facts->has_programs, facts);
 }
 
-static bool
-has_former_records(void)
-{
-	glob_t found;
-
-	if (!corosync_file_is_missing() ||
-	    proc_daemon_runs("corosync", "root") ||
-	    glob(OWN_DIRECTORY_STATE "/*.record", 0, NULL, &found) != 0)
-		return false;
-	globfree(&found);
-	return true;
-}
-
 void
 prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 {
 	static struct plan_host local;
+	glob_t records = { 0 };
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	ret_facts->is_debian = access("/etc/debian_version", F_OK) == 0;
@@ -355,7 +307,11 @@ prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 	ret_facts->has_password = has_password("hacluster");
 	plan_host_observe("", &local);
 	ret_facts->has_cluster = local.has_cluster;
-	ret_facts->has_former_records = has_former_records();
+	ret_facts->has_former_records =
+	    corosync_file_is_missing() &&
+	    !proc_daemon_runs("corosync", "root") &&
+	    glob(OWN_DIRECTORY_STATE "/*.record", 0, NULL, &records) == 0;
+	globfree(&records);
 	observe_firewall(port, ret_facts);
 	observe_owner(&local, ret_facts);
 }

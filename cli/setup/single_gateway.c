@@ -13,8 +13,7 @@
 static void
 add_step(struct plan *plan)
 {
-	plan_step_begin(plan, "gaussha quorum declare single --yes");
-	plan_step_last(plan)->why =
+	plan_step_begin(plan, "gaussha quorum declare single --yes")->why =
 	    _("You declare that the gateway is a single device");
 }
 

@@ -3,6 +3,8 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <glib.h>
+#include <netdb.h>
 #include <netinet/in.h>
 #include <poll.h>
 #include <string.h>
@@ -15,82 +17,60 @@
 static int
 start_connect(const char *address, unsigned port)
 {
-	struct sockaddr_in v4 = { .sin_family = AF_INET,
-		.sin_port = htons((uint16_t)port) };
-	struct sockaddr_in6 v6 = { .sin6_family = AF_INET6,
-		.sin6_port = htons((uint16_t)port) };
-	bool is_v4 = inet_pton(AF_INET, address, &v4.sin_addr) == 1;
-	const struct sockaddr *to =
-	    is_v4 ? (struct sockaddr *)&v4 : (struct sockaddr *)&v6;
-	socklen_t size = is_v4 ? sizeof(v4) : sizeof(v6);
+	const struct addrinfo hints = { .ai_socktype = SOCK_STREAM,
+		.ai_flags = AI_NUMERICHOST };
+	g_autofree char *service = g_strdup_printf("%u", port);
+	struct addrinfo *to;
 	int fd;
 
-	if (!is_v4 && inet_pton(AF_INET6, address, &v6.sin6_addr) != 1)
+	if (getaddrinfo(address, service, &hints, &to) != 0)
 		return -1;
 	fd = socket(
-	    to->sa_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-	if (fd >= 0 && connect(fd, to, size) != 0 && errno != EINPROGRESS) {
+	    to->ai_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	if (fd >= 0 && connect(fd, to->ai_addr, to->ai_addrlen) != 0 &&
+	    errno != EINPROGRESS) {
 		close(fd);
 		fd = -1;
 	}
+	freeaddrinfo(to);
 	return fd;
 }
 
+/* Waits for the connection, and closes its socket. */
 static bool
-is_connected(int fd)
+connects(int fd, struct moment deadline)
 {
-	int error = 0;
-	socklen_t size = sizeof(error);
+	struct pollfd wanted = { .fd = fd, .events = POLLOUT };
+	bool is_connected =
+	    poll(&wanted, 1, (int)moment_left_ms(deadline, moment_now())) ==
+		1 &&
+	    wanted.revents == POLLOUT;
 
-	return getsockopt(fd, SOL_SOCKET, SO_ERROR, &error, &size) == 0 &&
-	       error == 0;
-}
-
-/* Sets which probes have been answered, and closes the sockets that are no
- * longer needed.  Returns true if nothing is left to wait for. */
-static bool
-collect_results(struct pollfd *fds, struct tcp_probe probes[], unsigned nprobes,
-    bool retries)
-{
-	bool is_over = true;
-
-	for (unsigned i = 0; i < nprobes; i++) {
-		if (fds[i].fd >= 0 && fds[i].revents != 0) {
-			probes[i].answers = is_connected(fds[i].fd);
-			close(fds[i].fd);
-			fds[i].fd = -1;
-		}
-		is_over &= probes[i].answers || (!retries && fds[i].fd < 0);
-	}
-	return is_over;
+	close(fd);
+	return is_connected;
 }
 
 void
 tcp_probe_run(struct tcp_probe probes[], unsigned nprobes, bool retries,
     struct moment deadline)
 {
-	struct pollfd fds[TCP_PROBES_MAX];
+	int fds[TCP_PROBES_MAX];
 
-	for (unsigned i = 0; i < nprobes; i++) {
-		fds[i] = (struct pollfd){ .fd = start_connect(probes[i].address,
-					      probes[i].port),
-			.events = POLLOUT };
-		probes[i].answers = false;
-	}
-	while ((void)poll(fds, nprobes, RETRY_MS),
-	    !collect_results(fds, probes, nprobes, retries) &&
-		moment_left_ms(deadline, moment_now()) > 0) {
-		if (!retries)
-			continue;
-		/* Sleep before the retry, because a refused connection returns
-		 * immediately. */
-		(void)poll(NULL, 0, RETRY_MS);
+	for (;;) {
+		bool is_complete = true;
+
 		for (unsigned i = 0; i < nprobes; i++)
-			if (fds[i].fd < 0 && !probes[i].answers)
-				fds[i].fd = start_connect(
-				    probes[i].address, probes[i].port);
+			fds[i] =
+			    start_connect(probes[i].address, probes[i].port);
+		for (unsigned i = 0; i < nprobes; i++) {
+			probes[i].answers =
+			    fds[i] >= 0 && connects(fds[i], deadline);
+			is_complete &= probes[i].answers;
+		}
+		if (is_complete || !retries ||
+		    moment_left_ms(deadline, moment_now()) == 0)
+			return;
+		/* A refused connection returns immediately. */
+		(void)poll(NULL, 0, RETRY_MS);
 	}
-	for (unsigned i = 0; i < nprobes; i++)
-		if (fds[i].fd >= 0)
-			close(fds[i].fd);
 }

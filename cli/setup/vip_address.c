@@ -53,14 +53,10 @@ const char *
 vip_address_error(const char *text)
 {
 	size_t n = strcspn(text, "/");
-	char address[INET6_ADDRSTRLEN];
+	const char *address = VIP_ADDRESS(text);
 	unsigned char bytes[16];
 	int most, bits;
 
-	if (n >= sizeof(address))
-		return _("is not an address");
-	memcpy(address, text, n);
-	address[n] = '\0';
 	most = inet_pton(AF_INET, address, bytes) == 1    ? 32
 	       : inet_pton(AF_INET6, address, bytes) == 1 ? 128
 							  : 0;
@@ -84,13 +80,13 @@ vip_address_broadcasts(const char *text, const char *other)
 {
 	size_t n = strcspn(text, "/");
 	int bits = text[n] == '/' ? prefix_of(text + n + 1, 30) : -1;
-	char address[INET6_ADDRSTRLEN];
+
 	uint32_t own, given, host = 0xff;
 
 	if (inet_pton(AF_INET, other, &given) != 1)
 		return false;
-	snprintf(address, sizeof(address), "%.*s", (int)n, text);
-	if (bits > 0 && inet_pton(AF_INET, address, &own) == 1 &&
+
+	if (bits > 0 && inet_pton(AF_INET, VIP_ADDRESS(text), &own) == 1 &&
 	    ntohl(own ^ given) <= UINT32_MAX >> bits)
 		host = UINT32_MAX >> bits;
 	return (ntohl(given) & host) == host;

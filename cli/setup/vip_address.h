@@ -6,6 +6,12 @@
 #define CLI_SETUP_VIP_ADDRESS_H
 
 #include <stdbool.h>
+#include <string.h>
+
+#include "cli/check/findings.h"
+
+/* The address without its prefix length, as a FORMATTED(). */
+#define VIP_ADDRESS(text) FORMATTED("%.*s", (int)strcspn(text, "/"), text)
 
 /* Returns "" if the address is valid.  Otherwise returns the end of a sentence
  * about it, such as "is the network itself".  The prefix length is optional. */

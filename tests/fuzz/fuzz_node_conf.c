@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 #include "cli/setup/import_plan.h"
-#include "cli/setup/local_access.h"
 #include "cli/setup/plain_text.h"
 #include "cli/setup/plan_host.h"
 #include "cli/setup/plan_print.h"
@@ -30,7 +29,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (plain_text_of((const char *)data, size, text, size * 2 + 1, &why) &&
 	    node_conf_parse(text, &conf, &why) &&
 	    import_plan_make(&conf, &here, &plan, &why)) {
-		local_access_set(&plan, "owner");
+		plan_set_access(&plan, "owner");
 		import_print(&plan, &conf, sink);
 	}
 	free(text);

@@ -943,7 +943,6 @@ a_survivor_is_not_told_to_trust_a_lost_node(void)
 	keeper_has("'registered':true");
 	CHECK(finds(SEVERITY_FAULT, "db", "does not let omm in", ""));
 	facts.corosync.nnodes = 1;
-	CHECK(!finds(SEVERITY_FAULT, "db", "does not let omm in", ""));
 	keeper_has("'retains_peer':false");
 	CHECK(finds(SEVERITY_FAULT, "db", "does not let omm in", ""));
 	keeper_has("'retains_peer':true");

@@ -367,9 +367,10 @@ no_setting_of_mogha_is_unknown(void)
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
 		for (const char *names = rows[i].names;
 		     items_next(&names, name);)
-			CHECK_LACKS(import_mapping_of(rows[i].section, name),
-			    "unknown");
-	CHECK_STR(import_mapping_of("config", "ip"), "unknown, not taken over");
+			CHECK(import_mapping_of(rows[i].section, name) != NULL);
+	CHECK(import_mapping_of("config", "ip") == NULL);
+	CHECK(makes(CONFIG "ip=1\n" TWO) &&
+	      has("# [config] ip = 1: unknown, not taken over"));
 }
 
 static void

@@ -62,14 +62,5 @@ what_does_not_fit_is_refused(void)
 	CHECK_STR(why.text, "it is too long");
 }
 
-static void
-utf8_is_known(void)
-{
-	CHECK(plain_text_is_utf8("a é 中 🔧"));
-	CHECK(!plain_text_is_utf8("\xca\xfd"));
-	CHECK(!plain_text_is_utf8("\xe4\xb8"));
-}
-
 CHECK_CASES(every_way_to_save_it_gives_the_same, every_line_ends_with_a_newline,
-    other_bytes_stay_or_are_no_text, what_does_not_fit_is_refused,
-    utf8_is_known)
+    other_bytes_stay_or_are_no_text, what_does_not_fit_is_refused)
