@@ -48,6 +48,7 @@ struct corosync_reader {
 	size_t depths[DEPTH_MAX];
 	unsigned depth;
 	bool is_valid;
+	struct corosync_line last; /* `path` does not reflect it yet */
 };
 
 /* Returns the length of a text without these characters at its end. */
@@ -103,21 +104,6 @@ parse_line(struct corosync_line *line)
 		line->kind = brace != NULL ? LINE_OPENS : LINE_SETS;
 }
 
-static bool
-next_line(struct corosync_reader *reader, struct corosync_line *line)
-{
-	const char *end = strchr(reader->at, '\n');
-
-	*line = (struct corosync_line){ .text = reader->at };
-	line->length =
-	    end != NULL ? (size_t)(end - reader->at) + 1 : strlen(reader->at);
-	if (line->length == 0)
-		return false;
-	reader->at += line->length;
-	parse_line(line);
-	return true;
-}
-
 /* Updates the path if the line opens or closes a section. */
 static void
 track_section(struct corosync_reader *reader, const struct corosync_line *line)
@@ -142,6 +128,24 @@ track_section(struct corosync_reader *reader, const struct corosync_line *line)
 	} else if (line->kind == LINE_INVALID) {
 		reader->is_valid = false;
 	}
+}
+
+/* Reads the next line. The path does not include a section that this line
+ * opens, but one that it closes. */
+static bool
+next_line(struct corosync_reader *reader, struct corosync_line *line)
+{
+	struct text_line next;
+
+	track_section(reader, &reader->last);
+	reader->last.kind = LINE_OTHER;
+	if (!text_next_line(&reader->at, &next))
+		return false;
+	*line = (struct corosync_line){ .text = next.at,
+		.length = next.length + next.has_newline };
+	parse_line(line);
+	reader->last = *line;
+	return true;
 }
 
 static struct corosync_reader
@@ -196,8 +200,7 @@ corosync_conf_parse(const char *text,
 	char prefix[PREFIX_SIZE];
 	struct corosync_line line;
 
-	for (; reader.is_valid && next_line(&reader, &line);
-	     track_section(&reader, &line)) {
+	while (next_line(&reader, &line) && reader.is_valid) {
 		const struct corosync_conf_entry entry = { prefix, line.name,
 			line.value, line.nname, line.nvalue };
 
@@ -218,7 +221,7 @@ corosync_conf_get(
 	struct corosync_reader reader = reader_for(text);
 	struct corosync_line line, last = { .value = NULL };
 
-	for (; next_line(&reader, &line); track_section(&reader, &line))
+	while (next_line(&reader, &line))
 		if (line.kind == LINE_SETS && is_at(&reader, &line, path))
 			last = line;
 	if (last.value == NULL || last.nvalue >= size)
@@ -235,11 +238,8 @@ count_sections(const char *text, const char *path)
 	struct corosync_line line;
 	unsigned n = 0;
 
-	while (next_line(&reader, &line)) {
-		if (line.kind == LINE_OPENS && is_at(&reader, &line, path))
-			n++;
-		track_section(&reader, &line);
-	}
+	while (next_line(&reader, &line))
+		n += line.kind == LINE_OPENS && is_at(&reader, &line, path);
 	return n;
 }
 
@@ -261,14 +261,11 @@ check_syntax(const char *text, struct why *why)
 		    "corosync.conf begins with a byte-order mark, which "
 		    "corosync takes for a part of the first word: save it as "
 		    "UTF-8 without one");
-	while (next_line(&reader, &line)) {
+	while (next_line(&reader, &line) && reader.is_valid)
 		number++;
-		track_section(&reader, &line);
-		if (!reader.is_valid)
-			return why_fail(why,
-			    "line %u of corosync.conf is not understood",
-			    number);
-	}
+	if (!reader.is_valid)
+		return why_fail(
+		    why, "line %u of corosync.conf is not understood", number);
 	if (reader.depth != 0)
 		return why_fail(why, "a section of corosync.conf does not end");
 	nsections = count_sections(text, "quorum");
@@ -369,7 +366,7 @@ check_nodes(const char *text, const char *gateways, struct why *why)
 	struct corosync_reader reader = reader_for(text);
 	struct corosync_line line;
 
-	for (; next_line(&reader, &line); track_section(&reader, &line)) {
+	while (next_line(&reader, &line)) {
 		int n = (int)line.nvalue;
 
 		if (line.kind != LINE_SETS || strcmp(reader.path, NODE) != 0)
@@ -408,6 +405,12 @@ put(struct corosync_writer *writer, const char *bytes, size_t nbytes)
 	memcpy(writer->text + writer->n, bytes, nbytes);
 	writer->n += nbytes;
 	writer->text[writer->n] = '\0';
+}
+
+static bool
+finish_text(const struct corosync_writer *writer, struct why *why)
+{
+	return writer->fits || why_fail(why, "corosync.conf becomes too long");
 }
 
 static void __attribute__((format(printf, 2, 3)))
@@ -488,11 +491,8 @@ rewrite(const char *text, const struct corosync_conf_device *device,
 			    &writer, device, corosync_conf_count_nodes(text));
 		if (!dropped)
 			put(&writer, line.text, line.length);
-		track_section(&reader, &line);
 	}
-	if (writer.fits)
-		return true;
-	return why_fail(why, "corosync.conf becomes too long");
+	return finish_text(&writer, why);
 }
 
 bool
@@ -535,15 +535,13 @@ replace_line(const char *text, const char *key, const char *anchor,
 	if (!check_syntax(text, why))
 		return false;
 	ret_text[0] = '\0';
-	for (; next_line(&reader, &line); track_section(&reader, &line)) {
+	while (next_line(&reader, &line)) {
 		if (line.kind != LINE_SETS || !is_at(&reader, &line, key))
 			put(&writer, line.text, line.length);
 		if (line.kind == LINE_SETS && is_at(&reader, &line, anchor))
 			print(&writer, "%s", new_line);
 	}
-	if (!writer.fits)
-		why_set(why, "corosync.conf becomes too long");
-	return writer.fits;
+	return finish_text(&writer, why);
 }
 
 bool
@@ -588,7 +586,7 @@ corosync_conf_remove_nodes(const char *text, const char *const names[],
 	size_t node_begin = 0;
 
 	ret_text[0] = '\0';
-	for (; next_line(&reader, &line); track_section(&reader, &line)) {
+	while (next_line(&reader, &line)) {
 		if (line.kind == LINE_OPENS &&
 		    is_at(&reader, &line, "nodelist.node")) {
 			node_begin = writer.n;
@@ -653,7 +651,7 @@ find_bare_links(const char *text)
 	unsigned used = 0, described = 0, link = 0;
 	struct corosync_line line;
 
-	for (; next_line(&reader, &line); track_section(&reader, &line)) {
+	while (next_line(&reader, &line)) {
 		if (closes(&reader, &line, INTERFACE)) {
 			described |= 1u << link;
 			link = 0;
@@ -725,7 +723,7 @@ corosync_conf_set_timers(const char *text,
 	    text, "totem.transport", transport, sizeof(transport));
 	has_device = strcmp(model, CONFIG_MODEL) == 0;
 	is_knet = strcmp(transport, "knet") == 0;
-	for (; next_line(&reader, &line); track_section(&reader, &line)) {
+	while (next_line(&reader, &line)) {
 		if (closes(&reader, &line, "totem."))
 			put_totem_timers(&writer, timers,
 			    is_knet ? find_bare_links(text) : 0);
@@ -738,7 +736,5 @@ corosync_conf_set_timers(const char *text,
 		if (!is_timer(&reader, &line, has_device))
 			put(&writer, line.text, line.length);
 	}
-	if (!writer.fits)
-		why_set(why, "corosync.conf becomes too long");
-	return writer.fits;
+	return finish_text(&writer, why);
 }

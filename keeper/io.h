@@ -32,7 +32,7 @@
 #include "keeper/dispatch/host.h"
 #include "keeper/features/access/access_facts.h"
 #include "keeper/features/access/access_persistence.h"
-#include "keeper/features/cib/cib_watch.h"
+#include "keeper/features/cib/snapshot.h"
 #include "keeper/features/pacemaker/pacemaker_worker.h"
 #include "keeper/features/replication/port_watch.h"
 #include "keeper/services/sql/db_worker.h"
@@ -116,6 +116,11 @@
 struct keeper_io {
 	KEEPER_IO(KEEPER_IO_MEMBER)
 };
+
+/* Makes `page` point to memory that is shared with background tasks, unless it
+ * does already. Evaluates to false on failure. */
+#define KEEPER_IO_SHARE(io, page)                                              \
+	(((page) = (io)->background_task_share(page, sizeof(*(page)))) != NULL)
 
 extern const struct keeper_io keeper_io_of_host;
 

@@ -19,7 +19,6 @@
 #include "keeper/features/access/firewalld_nodes.h"
 #include "keeper/features/access/peer_entries.h"
 #include "keeper/features/access/settings_exchange.h"
-#include "keeper/features/cib/cib_watch.h"
 #include "keeper/features/cib/maintenance.h"
 #include "keeper/features/cib/pending_node.h"
 #include "keeper/features/cib/removed_nodes.h"
@@ -32,7 +31,7 @@
 #include "keeper/features/pacemaker/pacemaker_messages.h"
 #include "keeper/features/region/region_trust.h"
 #include "keeper/features/status/stalls.h"
-#include "keeper/features/tcp/tcp_sharing.h"
+#include "keeper/features/tcp/tcp_worker.h"
 #include "keeper/io.h"
 #include "keeper/services/database/database_list.h"
 #include "keeper/services/database/links.h"
@@ -82,7 +81,6 @@ struct keeper {
 	/* Pacemaker. */
 	struct pacemaker_messages pacemaker_messages;
 	struct pacemaker_daemon pacemaker_daemons[PACEMAKER_DAEMONS];
-	struct cib_watch cib_watch;
 	struct snapshot_reader snapshot_reader;
 	struct removed_nodes removed_nodes;
 	struct pending_node pending_node;

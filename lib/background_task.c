@@ -77,17 +77,17 @@ start_watching(struct background_task *task)
 	return task->poll.handle != 0;
 }
 
-/* No child could be started: runs the task in the keeper itself, unless it may
- * be skipped. A necessary task is done late instead of not at all. */
+/* No child could be started: runs the task in the keeper itself, if it is
+ * necessary. Such a task is done late instead of not at all. */
 static void
 run_in_parent(struct background_task *task, bool (*work)(const void *subject),
     const void *subject)
 {
 	log_error("the keeper has no child and %s: %s",
-	    task->may_be_left ? "leaves it undone" : "acts itself",
+	    task->is_necessary ? "acts itself" : "leaves it undone",
 	    strerror(errno));
 	task->pid = 0;
-	task->is_done = !task->may_be_left && work(subject);
+	task->is_done = task->is_necessary && work(subject);
 	if (task->ended != NULL)
 		task->ended(task->context);
 }

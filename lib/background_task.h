@@ -18,9 +18,9 @@ struct background_task {
 	bool is_done; /* the last task succeeded */
 	void (*ended)(void *context);
 	void *context;
-	/* If no child can be started, skip the task instead of blocking the
-	 * keeper with it. */
-	bool may_be_left;
+	/* If no child can be started, block the keeper with the task instead of
+	 * skipping it. */
+	bool is_necessary;
 	struct loop_timer poll; /* polls fd if the event loop cannot watch it */
 };
 

@@ -18,9 +18,9 @@
 #include "quorumd/device_worker.h"
 #include "quorumd/ether.h"
 #include "quorumd/facts.h"
-#include "quorumd/keeper_worker.h"
 #include "quorumd/peer_liveness.h"
 #include "quorumd/ping.h"
+#include "quorumd/worker_starter.h"
 
 struct quorumd;
 struct why;

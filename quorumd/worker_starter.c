@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <signal.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/time.h>
@@ -13,8 +14,8 @@
 #include "lib/privilege.h"
 #include "lib/why.h"
 #include "lib/worker.h"
+#include "protocol/client.h"
 #include "quorumd/device_worker.h"
-#include "quorumd/keeper_worker.h"
 
 /* How long the daemon waits for a new worker. A fork takes a millisecond;
  * systemd kills a daemon that hangs for 5 s. */
@@ -71,12 +72,65 @@ kill_worker(pid_t *pid)
 	*pid = 0;
 }
 
+#define ASK_MS 1000
+
+static void
+put_foreign(const struct qdevice_foreign *foreign, char *ret_text, size_t size)
+{
+	const uint8_t *mac = foreign->mac;
+
+	ret_text[0] = '\0';
+	if (foreign->node != 0)
+		snprintf(ret_text, size, "%u %02x:%02x:%02x:%02x:%02x:%02x",
+		    foreign->node, mac[0], mac[1], mac[2], mac[3], mac[4],
+		    mac[5]);
+}
+
+/* The keeper worker. It passes each question to the keeper of this node, so
+ * that a keeper that hangs does not block the daemon. */
+static void
+query_keeper(int fd)
+{
+	static struct keeper_worker_question question;
+	char foreign[REQUEST_TEXT_MAX];
+	struct request request = { .kind = REQUEST_VOTE_STATUS,
+		.vote.foreign_host = foreign };
+	static struct answer answer;
+
+	while (TEMP_FAILURE_RETRY(recv(fd, &question, sizeof(question), 0)) ==
+	       (ssize_t)sizeof(question)) {
+		struct keeper_worker_answer result = { .ok = false };
+
+		untrusted_read_flag(&question.vote.may_act);
+		untrusted_read_flag(&question.vote.has_gateway);
+		request.vote.vote = question.vote;
+		request.vote.evidence = question.evidence;
+		put_foreign(&question.foreign, foreign, sizeof(foreign));
+		/*
+		 * Take the time before the request, so that the lease
+		 * acknowledgements that the keeper reports seem a little older
+		 * than they are, which is the safe side.
+		 */
+		result.at = moment_now();
+		result.ok =
+		    client_ask(&request, moment_after(moment_now(), ASK_MS),
+			&answer, NULL, 0, &result.why) == CLIENT_ANSWERED &&
+		    answer.kind == ANSWER_DONE;
+		if (result.ok)
+			result.qdevice = answer.qdevice;
+		else if (result.why.text[0] == '\0')
+			result.why = answer.why;
+		if (send(fd, &result, sizeof(result), MSG_NOSIGNAL) < 0)
+			_exit(0);
+	}
+}
+
 static const struct {
 	const char *name;
 	void (*serve)(int fd);
 } workers[WORKER_STARTER_KINDS] = {
 	[WORKER_STARTER_DEVICE] = { "gaussha-vote", device_worker_main },
-	[WORKER_STARTER_KEEPER] = { "gaussha-query", keeper_worker_main },
+	[WORKER_STARTER_KEEPER] = { "gaussha-query", query_keeper },
 };
 
 /* The worker that is being started, which inherits this variable. */

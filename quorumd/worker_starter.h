@@ -11,6 +11,12 @@
 
 #include <stdbool.h>
 
+#include "fencing/lease_pair.h"
+#include "lib/moment.h"
+#include "lib/why.h"
+#include "lib/worker.h"
+#include "protocol/qdevice.h"
+
 struct why;
 
 enum worker_starter_kind {
@@ -23,6 +29,21 @@ enum worker_starter_result {
 	WORKER_STARTER_STARTED,
 	WORKER_STARTER_LINGERS, /* the former device worker has not ended */
 	WORKER_STARTER_FAILED,
+};
+
+struct keeper_worker_answer {
+	bool ok;
+	struct why why;   /* the reason if not ok */
+	struct moment at; /* when the keeper was queried */
+	struct qdevice qdevice;
+};
+
+/* Passes the vote to the keeper, and requests its state. The next question must
+ * wait for the answer. */
+struct keeper_worker_question {
+	struct qdevice_vote vote;
+	struct qdevice_foreign foreign;
+	struct lease_evidence evidence;
 };
 
 /* Forks the process that starts the workers. */

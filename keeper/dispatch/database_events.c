@@ -9,7 +9,6 @@
 #include "keeper/dispatch/observer_events.h"
 #include "keeper/dispatch/own_report.h"
 #include "keeper/features/fencing/address_conflict.h"
-#include "keeper/features/handover/gateway_reach.h"
 #include "keeper/features/region/region_link.h"
 #include "keeper/features/region/region_run.h"
 #include "keeper/features/replication/standby_task.h"
@@ -278,7 +277,6 @@ static void (*const ticks[])(struct database *database, struct moment now) = {
 	double_primary_tick,
 	address_conflict_tick,
 	tick_electors,
-	gateway_reach_tick,
 	port_watch_tick,
 	stop_watch_tick,
 	track_primary,

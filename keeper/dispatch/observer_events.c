@@ -159,7 +159,6 @@ check_for_death(struct database *database)
 	    !death_is_possible(&stat))
 		return;
 	observer->suspected = observer->pid;
-	observer->prover.may_be_left = true;
 	io->background_task_begin(
 	    &observer->prover, prove_death, observer, prover_ended, database);
 }

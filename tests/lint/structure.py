@@ -74,7 +74,7 @@ STARTERS = {
 }
 
 # The files whose statements do not run as the database's superuser.
-ORDINARY_SESSIONS = ("keeper/features/history/export.c",)
+ORDINARY_SESSIONS = ("keeper/features/history/main.c",)
 
 # Synonyms of the terms that architecture.md defines.
 RETIRED_WORD = re.compile(r"(?<![a-z])(?:flaw|ailment|hazard|holdup|objection)", re.IGNORECASE)

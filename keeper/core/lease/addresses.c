@@ -356,6 +356,7 @@ begin_dropping(struct keeper *keeper)
 {
 	struct addresses *addresses = &keeper->addresses;
 
+	addresses->dropper.is_necessary = true;
 	keeper->io->background_task_begin(
 	    &addresses->dropper, drop_all, addresses->held, on_dropped, keeper);
 }
@@ -419,6 +420,7 @@ addresses_expel(struct keeper *keeper, const char *address)
 	log_error(
 	    "%s is on this node but is assigned to another: it is removed",
 	    address);
+	addresses->expeller.is_necessary = true;
 	keeper->io->background_task_begin(
 	    &addresses->expeller, expel_one, address, NULL, NULL);
 }

@@ -119,6 +119,7 @@ leased_database_must_still_end(const struct database *database)
 void
 leased_database_end(struct database *database)
 {
+	database->leased_database.killer.is_necessary = true;
 	if (database->observer.has_worker)
 		database->keeper->io->background_task_begin(
 		    &database->leased_database.killer, kill_instance,

@@ -605,9 +605,7 @@ access_filter_tick(struct keeper *keeper, struct moment now)
 		publish_state(keeper);
 		return;
 	}
-	filter->outcome = io->background_task_share(
-	    filter->outcome, sizeof(*filter->outcome));
-	if (filter->outcome == NULL)
+	if (!KEEPER_IO_SHARE(io, filter->outcome))
 		return;
 	filter->tried_at = now;
 	filter->is_lost = false;
@@ -617,7 +615,6 @@ access_filter_tick(struct keeper *keeper, struct moment now)
 	memcpy(&filter->outcome->facts, &next.facts, sizeof(next.facts));
 	if (access_facts_need_rules(&next.facts))
 		io->access_hold_start();
-	filter->writer.may_be_left = true;
 	io->background_task_begin(
 	    &filter->writer, write_rules, keeper, on_rules_written, keeper);
 }

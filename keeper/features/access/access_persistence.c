@@ -20,6 +20,7 @@
 #include "keeper/features/access/access_rules.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
+#include "lib/nlmsg.h"
 #include "lib/why.h"
 #include "links/ring_filter.h"
 
@@ -146,7 +147,6 @@ access_hold_start(void)
 		return;
 	atomic_store(&holder.page->state, STATE_NEW);
 	holder.keeper = getpid();
-	holder.child.may_be_left = true;
 	background_task_begin(
 	    &holder.child, hold_table, NULL, holder_ended, NULL);
 }

@@ -46,31 +46,23 @@ static const struct set {
 /* The functions up to update_firewalld() run in a child process. So does the
  * test whether the sets exist, because the disk of /etc may hang. */
 
-static bool
-zone_command(const struct keeper *keeper, bool is_permanent, const char *option)
-{
-	const char *const argv[] = { "firewall-cmd", option,
-		is_permanent ? "--permanent" : NULL, NULL };
-	static struct run tool;
-
-	tool = (struct run){ .argv = argv,
-		.deadline = moment_after(moment_now(), COMMAND_MS) };
-	return run(&tool, &keeper->firewalld_nodes.outcome->left_open);
-}
-
-/* Runs firewall-cmd on the set. Returns its output as one line, or NULL on
- * failure. */
+/* Runs firewall-cmd on the set, or with NULL on the zone. Returns its output as
+ * one line, or NULL on failure. */
 static const char *
-ipset_command(const struct keeper *keeper, const struct set *set,
+firewall_cmd(const struct keeper *keeper, const struct set *set,
     bool is_permanent, const char *option)
 {
-	const char *const argv[] = { "firewall-cmd", set->option, option,
-		is_permanent ? "--permanent" : NULL, NULL };
+	struct firewalld_outcome *outcome = keeper->firewalld_nodes.outcome;
+	const char *argv[5] = { "firewall-cmd" }, **next = argv + 1;
 	static struct run tool;
 
+	if (set != NULL)
+		*next++ = set->option;
+	*next++ = option;
+	*next = is_permanent ? "--permanent" : NULL;
 	tool = (struct run){ .argv = argv,
 		.deadline = moment_after(moment_now(), COMMAND_MS) };
-	if (!run(&tool, &keeper->firewalld_nodes.outcome->why))
+	if (!run(&tool, set != NULL ? &outcome->why : &outcome->left_open))
 		return NULL;
 	for (char *at = tool.output; (at = strchr(at, '\n')) != NULL;)
 		*at = ' ';
@@ -92,7 +84,7 @@ change_entry(const struct keeper *keeper, const struct set *set,
 	    peer_host_is_listed(entries, ip_text(address, host)))
 		return true;
 	snprintf(option, sizeof(option), "--%s-entry=%s", verb, host);
-	return ipset_command(keeper, set, is_permanent, option) != NULL;
+	return firewall_cmd(keeper, set, is_permanent, option) != NULL;
 }
 
 /*
@@ -105,7 +97,7 @@ fill_set(const struct keeper *keeper, const struct set *set, bool is_permanent,
 {
 	static char entries[RUN_OUTPUT_MAX];
 	const char *output =
-	    ipset_command(keeper, set, is_permanent, "--get-entries");
+	    firewall_cmd(keeper, set, is_permanent, "--get-entries");
 	struct ip former[ENTRIES_MAX];
 	unsigned nformer;
 
@@ -202,13 +194,13 @@ close_service(const struct keeper *keeper)
 	if (!sets_admit_pcs(keeper))
 		return false;
 	for (unsigned i = 0; i < FIREWALLD_NODES_SETS; i++)
-		if (!zone_command(keeper, false, sets[i].query)) {
+		if (firewall_cmd(keeper, NULL, false, sets[i].query) == NULL) {
 			why_prefix(&keeper->firewalld_nodes.outcome->left_open,
 			    "firewalld does not confirm the nodes' rules, which gaussha prepare adds");
 			return false;
 		}
-	if (!zone_command(keeper, true, remove) ||
-	    !zone_command(keeper, false, remove))
+	if (firewall_cmd(keeper, NULL, true, remove) == NULL ||
+	    firewall_cmd(keeper, NULL, false, remove) == NULL)
 		return false;
 	(void)unlink(FIREWALLD_ORDER_FILE);
 	return true;
@@ -270,14 +262,10 @@ firewalld_nodes_tick(struct keeper *keeper, struct moment now)
 	is_new =
 	    moment_between_ms(state->changed_at, state->tried_at) < RELOAD_MS;
 	if (moment_between_ms(state->tried_at, now) <
-	    (is_new ? SOON_MS : AGAIN_MS))
-		return;
-	state->outcome = keeper->io->background_task_share(
-	    state->outcome, sizeof(*state->outcome));
-	if (state->outcome == NULL)
+		(is_new ? SOON_MS : AGAIN_MS) ||
+	    !KEEPER_IO_SHARE(keeper->io, state->outcome))
 		return;
 	state->tried_at = now;
-	state->writer.may_be_left = true;
 	keeper->io->background_task_begin(
 	    &state->writer, update_firewalld, keeper, on_updated, keeper);
 }

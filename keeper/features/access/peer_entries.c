@@ -144,20 +144,6 @@ on_cluster_read(void *context)
 	state->is_current = true;
 }
 
-static void
-begin_reading(struct keeper *keeper)
-{
-	struct peer_entries *state = &keeper->peer_entries;
-
-	state->page = keeper->io->background_task_share(
-	    state->page, sizeof(*state->page));
-	if (state->page == NULL)
-		return;
-	state->reader.may_be_left = true;
-	keeper->io->background_task_begin(
-	    &state->reader, read_cluster, keeper, on_cluster_read, keeper);
-}
-
 /*
  * Returns true if the database's replconninfo and pg_hba.conf may be changed
  * now.
@@ -486,8 +472,10 @@ peer_entries_tick(struct keeper *keeper, struct moment now)
 		store_hosts(keeper);
 	if ((must_read || !state->is_current) &&
 	    moment_between_ms(state->changed_at, now) >= SETTLED_MS &&
-	    moment_between_ms(state->read_at, now) >= AGAIN_MS)
-		begin_reading(keeper);
+	    moment_between_ms(state->read_at, now) >= AGAIN_MS &&
+	    KEEPER_IO_SHARE(keeper->io, state->page))
+		keeper->io->background_task_begin(&state->reader, read_cluster,
+		    keeper, on_cluster_read, keeper);
 }
 
 #define READDRESS_MS 5000

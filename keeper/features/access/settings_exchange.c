@@ -128,14 +128,11 @@ send_own_settings(
 	struct keeper *keeper = database->keeper;
 	struct settings_exchange *exchange = &keeper->settings_exchange;
 
-	exchange->page = keeper->io->background_task_share(
-	    exchange->page, sizeof(*exchange->page));
-	if (exchange->page == NULL ||
+	if (!KEEPER_IO_SHARE(keeper->io, exchange->page) ||
 	    background_task_is_under_way(&exchange->reader) ||
 	    !observer_sees_primary(database))
 		return;
 	exchange->offset = wanted->offset;
-	exchange->reader.may_be_left = true;
 	keeper->io->background_task_begin(&exchange->reader, read_settings,
 	    database, on_settings_read, database);
 }

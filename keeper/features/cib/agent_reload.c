@@ -4,7 +4,6 @@
 #include <stdio.h>
 
 #include "keeper/database.h"
-#include "keeper/features/cib/cib_watch.h"
 #include "keeper/features/cib/snapshot.h"
 #include "keeper/keeper.h"
 #include "lib/log.h"
@@ -144,13 +143,14 @@ reload_probe_record_tick(struct database *database, struct moment now)
 	 * entry would abort the transition that reloads the resource. Do not
 	 * wait shortly after a probe, when the entry is new.
 	 */
-	if (age_ms == LATER_MS && cib_watch_reload_may_follow(keeper, now))
+	if (age_ms == LATER_MS &&
+	    agent_reload_may_follow(
+		&keeper->snapshot_reader.watch.changes, now))
 		return;
 	if (!snapshot_has_probe_record(
 		snapshot_current_cib(keeper, record->removed_at),
 		database->registration.node))
 		return;
-	record->task.may_be_left = true;
 	keeper->io->background_task_begin(
 	    &record->task, remove_entry, database, on_entry_removed, database);
 }

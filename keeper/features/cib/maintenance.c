@@ -15,8 +15,10 @@
  */
 #define FOLLOWS_MS 1000
 
-bool
-decide_maintenance_differs(const struct maintenance_facts *facts)
+/* True if promotions must be paused or resumed to match Pacemaker's maintenance
+ * mode. */
+static bool
+differs_from_mode(const struct maintenance_facts *facts)
 {
 	if (facts->seen == MAINTENANCE_ON)
 		return !facts->is_ordered &&
@@ -46,7 +48,7 @@ decide_maintenance(const struct maintenance_facts *facts)
 {
 	if (!facts->is_active)
 		return MAINTENANCE_NOTHING;
-	if (decide_maintenance_differs(facts) &&
+	if (differs_from_mode(facts) &&
 	    facts->differs_ms >= (int64_t)facts->nbefore * MAINTENANCE_TURN_MS)
 		return facts->seen == MAINTENANCE_ON ? MAINTENANCE_ORDERS
 						     : MAINTENANCE_WITHDRAWS;
@@ -62,7 +64,7 @@ decide_maintenance_why(
 {
 	why_set(ret_why, "%s", "");
 	if (facts->seen == MAINTENANCE_ON && facts->differs_ms >= FOLLOWS_MS &&
-	    decide_maintenance_differs(facts))
+	    differs_from_mode(facts))
 		why_set(ret_why,
 		    "Pacemaker is in maintenance, but the keepers have not agreed on a pause: if the cluster is stopped on %.64s, its database is stopped",
 		    facts->node);
@@ -232,7 +234,7 @@ maintenance_tick(struct keeper *keeper, struct moment now)
 
 		want_mode(i, database, now);
 		facts = gather_facts(i, database, now);
-		if (!decide_maintenance_differs(&facts))
+		if (!differs_from_mode(&facts))
 			keeper->maintenance.agreed[i] = now;
 		if (facts.primary != MAINTENANCE_PRIMARY_AWAY)
 			keeper->maintenance.alive_at[i] = now;

@@ -86,12 +86,6 @@ enum maintenance_verdict {
 	MAINTENANCE_ADVANCES,
 };
 
-/*
- * True if promotions must be paused or resumed to match Pacemaker's maintenance
- * mode.
- */
-bool decide_maintenance_differs(const struct maintenance_facts *facts);
-
 enum maintenance_verdict decide_maintenance(
     const struct maintenance_facts *facts);
 

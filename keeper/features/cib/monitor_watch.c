@@ -133,7 +133,6 @@ on_snapshot(struct database *database, struct moment now)
 	    "%s: refreshing the resource, so that Pacemaker starts the monitor again",
 	    database->name);
 	watch->was_refreshed = true;
-	watch->tool.may_be_left = true;
 	database->keeper->io->background_task_begin(
 	    &watch->tool, refresh_resource, database, NULL, NULL);
 }

@@ -128,7 +128,6 @@ pending_node_tick(struct keeper *keeper, struct moment now)
 	cib = snapshot_current_cib(keeper, since);
 	if (cib == NULL || cib->falsely_pending.n == 0)
 		return;
-	state->task.may_be_left = true;
 	keeper->io->background_task_begin(&state->task, correct_nodes,
 	    &cib->falsely_pending, on_correction_end, keeper);
 }

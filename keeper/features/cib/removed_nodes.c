@@ -134,7 +134,6 @@ removed_nodes_tick(struct keeper *keeper, struct moment now)
 		moment_between_ms(state->changed, now),
 		moment_between_ms(state->searched_at, now)))
 		return;
-	state->task.may_be_left = true;
 	keeper->io->background_task_begin(
 	    &state->task, forget_removed, keeper, on_search_end, keeper);
 }

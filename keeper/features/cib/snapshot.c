@@ -2,11 +2,102 @@
 #include "keeper/features/cib/snapshot.h"
 
 #include <stddef.h>
+#include <string.h>
+#include <sys/inotify.h>
+#include <unistd.h>
 
 #include "keeper/core/promotion/activity.h"
-#include "keeper/features/cib/cib_watch.h"
+#include "keeper/features/cib/agent_reload.h"
 #include "keeper/keeper.h"
+#include "lib/loop.h"
 #include "ocf/xpath.h"
+
+/* Each node writes Pacemaker's configuration to a file when it changes. */
+#define DIRECTORY "/var/lib/pacemaker/cib"
+#define FILE_NAME "cib.xml"
+
+int
+cib_watch_open(void)
+{
+	int fd = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
+
+	if (fd < 0 || inotify_add_watch(fd, DIRECTORY,
+			  IN_CREATE | IN_MOVED_TO | IN_CLOSE_WRITE) >= 0)
+		return fd;
+	close(fd);
+	return -1;
+}
+
+bool
+cib_watch_read(int fd, bool *ret_lost)
+{
+	char buf[4096]
+	    __attribute__((aligned(__alignof__(struct inotify_event))));
+	const struct inotify_event *event;
+	bool is_about_it = false;
+	ssize_t n;
+
+	*ret_lost = false;
+	while ((n = read(fd, buf, sizeof(buf))) > 0)
+		for (const char *at = buf; at < buf + n;
+		     at += sizeof(*event) + event->len) {
+			event = (const struct inotify_event *)(const void *)at;
+			*ret_lost |= (event->mask & IN_IGNORED) != 0;
+			is_about_it |= event->len > 0 &&
+				       strcmp(event->name, FILE_NAME) == 0;
+		}
+	return is_about_it;
+}
+
+static void
+on_inotify(void *context)
+{
+	struct keeper *keeper = context;
+	struct cib_watch *watch = &keeper->snapshot_reader.watch;
+	bool is_lost,
+	    is_about_it = keeper->io->cib_watch_read(watch->fd, &is_lost);
+
+	/* Count any event in the directory as a change of the configuration.
+	 * Pacemaker creates a backup first, and replaces cib.xml only later,
+	 * after it has synced the disk. */
+	agent_reload_on_change(&watch->changes, keeper_now(keeper));
+	if (is_lost)
+		cib_watch_stop(keeper);
+	if (is_about_it || is_lost)
+		watch->count++;
+}
+
+/* Starts to watch the directory, if that is possible and not done yet. That
+ * counts as a change of the configuration, because one may have been missed. */
+static void
+cib_watch_start(struct keeper *keeper)
+{
+	const struct keeper_io *io = keeper->io;
+	struct cib_watch *watch = &keeper->snapshot_reader.watch;
+
+	if (watch->is_open)
+		return;
+	watch->fd = io->cib_watch_open();
+	if (watch->fd < 0)
+		return;
+	watch->is_open = io->loop_watch(watch->fd, on_inotify, keeper);
+	if (watch->is_open)
+		watch->count++;
+	else
+		io->close(watch->fd);
+}
+
+void
+cib_watch_stop(struct keeper *keeper)
+{
+	struct cib_watch *watch = &keeper->snapshot_reader.watch;
+
+	if (!watch->is_open)
+		return;
+	keeper->io->loop_unwatch(watch->fd);
+	keeper->io->close(watch->fd);
+	watch->is_open = false;
+}
 
 #define TOOL_MS 5000
 /* Least time between two reads, so that one read covers several changes in a
@@ -44,7 +135,7 @@ snapshot_is_pending(
 
 	return !moment_is_set(last->begun_at) ||
 	       moment_between_ms(since, last->begun_at) < 0 ||
-	       last->changes != cib_watch_count(keeper);
+	       last->changes != keeper->snapshot_reader.watch.count;
 }
 
 static bool
@@ -166,7 +257,8 @@ is_due(const struct keeper *keeper, enum snapshot_part part, struct moment now)
 	if (!reader->parts[part].is_wanted ||
 	    (part == SNAPSHOT_CIB && activity_any_is_promoting(keeper)))
 		return false;
-	if (last->has_failed && last->changes == cib_watch_count(keeper))
+	if (last->has_failed &&
+	    last->changes == keeper->snapshot_reader.watch.count)
 		return moment_is_due(last->begun_at, FAILED_MS, now);
 	return snapshot_is_pending(
 	    keeper, part, reader->parts[part].wanted_since);
@@ -191,7 +283,7 @@ follow_changes(struct keeper *keeper, struct moment now)
 	if (keeper->databases.n == 0)
 		return;
 	since = moment_after(
-	    now, keeper->cib_watch.is_open && cib != NULL && cib->has_joined
+	    now, reader->watch.is_open && cib != NULL && cib->has_joined
 		     ? -AGAIN_MS
 		     : -UNWATCHED_MS);
 	snapshot_want(keeper, SNAPSHOT_STATUS, since);
@@ -212,15 +304,10 @@ snapshot_tick(struct keeper *keeper, struct moment now)
 		reader->parts[part].is_running = is_due(keeper, part, now);
 		is_any_due |= reader->parts[part].is_running;
 	}
-	if (!is_any_due)
-		return;
-	reader->page = keeper->io->background_task_share(
-	    reader->page, sizeof(*reader->page));
-	if (reader->page == NULL)
+	if (!is_any_due || !KEEPER_IO_SHARE(keeper->io, reader->page))
 		return;
 	reader->running = (struct snapshot_read){ .begun_at = now,
-		.changes = cib_watch_count(keeper) };
-	reader->task.may_be_left = true;
+		.changes = keeper->snapshot_reader.watch.count };
 	keeper->io->background_task_begin(
 	    &reader->task, read_parts, reader, on_parts_read, keeper);
 }

@@ -15,6 +15,7 @@
 
 #include <stdbool.h>
 
+#include "keeper/features/cib/agent_reload.h"
 #include "keeper/features/cib/snapshot_xml.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
@@ -36,12 +37,30 @@ struct snapshot {
 /* One read of Pacemaker's status or of the CIB. */
 struct snapshot_read {
 	struct moment begun_at; /* 0: the part was not read yet */
-	unsigned changes;       /* cib_watch_count() at that time */
+	unsigned changes;       /* cib_watch.count at that time */
 	bool has_failed;
 };
 
+/* The watch of the file in which Pacemaker stores its configuration. */
+struct cib_watch {
+	bool is_open;
+	int fd;
+	struct agent_reload_changes changes;
+	unsigned count; /* changes with the configuration */
+};
+
+/* Returns a descriptor that is readable after a change, or -1. */
+int cib_watch_open(void);
+
+/* Returns true if the file has changed. ret_lost is set if the directory was
+ * replaced. */
+bool cib_watch_read(int fd, bool *ret_lost);
+
+void cib_watch_stop(struct keeper *keeper);
+
 /* The state of snapshot.c. */
 struct snapshot_reader {
+	struct cib_watch watch;
 	struct snapshot last;  /* each part as it was last read with success */
 	struct snapshot *page; /* the child's result */
 	struct background_task task;

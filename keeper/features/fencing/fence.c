@@ -14,6 +14,7 @@
 #include "keeper/core/lease/node_lease.h"
 #include "keeper/core/lease/node_watchdog.h"
 #include "keeper/core/record/databases_view.h"
+#include "keeper/core/record/decide_view.h"
 #include "keeper/features/fencing/fencing_history.h"
 #include "keeper/features/pacemaker/pacemaker_messages.h"
 #include "keeper/keeper.h"
@@ -152,17 +153,6 @@ fence_init(struct keeper *keeper)
 	fence->action = FENCE_ISOLATE;
 }
 
-static bool
-is_member(const struct keeper *keeper, uint32_t node)
-{
-	const struct fence *fence = &keeper->fence;
-
-	for (unsigned i = 0; i < fence->group.nnodes; i++)
-		if (fence->group.nodes[i] == node)
-			return true;
-	return false;
-}
-
 void
 fence_on_group(struct keeper *keeper, uint32_t self,
     const struct partition_group *group, struct moment now)
@@ -173,8 +163,8 @@ fence_on_group(struct keeper *keeper, uint32_t self,
 	fence->self = self;
 	fence->group = *group;
 	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
-		fence->rounds[i].has_left |=
-		    !is_member(keeper, fence->rounds[i].node);
+		fence->rounds[i].has_left |= !decide_view_has(
+		    &keeper->fence.group, fence->rounds[i].node);
 }
 
 void
@@ -468,7 +458,7 @@ gather_facts(struct keeper *keeper, const struct fence_round *round,
 		.is_alone =
 		    fence->group.nnodes == 1 && fence->verdict.nvoters > 1,
 		.unarmed_ms = unarmed_ms(keeper, now),
-		.is_member = is_member(keeper, round->node),
+		.is_member = decide_view_has(&keeper->fence.group, round->node),
 		.response = round->reply,
 		.asked_ms = moment_between_ms(round->begun, now),
 		.left_ms = moment_left_ms(
@@ -492,7 +482,8 @@ round_of(struct keeper *keeper, uint32_t node, struct moment now)
 		round = &keeper->fence.rounds[0];
 	if (round->node != node ||
 	    moment_between_ms(round->asked, now) >= FORGET_MS ||
-	    (round->is_logged && round->has_left && is_member(keeper, node))) {
+	    (round->is_logged && round->has_left &&
+		decide_view_has(&keeper->fence.group, node))) {
 		bool insists = round->node == node &&
 			       moment_is_recent(round->refused, INSIST_MS, now);
 
@@ -514,7 +505,7 @@ send_order(struct keeper *keeper, struct fence_round *round, uint32_t action,
 		.action = action <= FENCE_ISOLATE ? (enum fence_action)action
 						  : FENCE_REBOOT };
 
-	if (!is_member(keeper, round->node) ||
+	if (!decide_view_has(&keeper->fence.group, round->node) ||
 	    round->reply == FENCE_SAYS_HARMLESS ||
 	    moment_between_ms(round->ordered, now) < ORDER_MS)
 		return;
@@ -582,7 +573,8 @@ list_others(const struct keeper *keeper, const struct request *request,
 			continue;
 		others[n] = (struct address_other){
 			.name = names[n],
-			.is_member = is_member(keeper, node),
+			.is_member =
+			    decide_view_has(&keeper->fence.group, node),
 			.holds = lease_has_hash(
 			    node_lease_lease(keeper), node, mark),
 			.is_fenced = node_lease_echoed_before(keeper, node,
@@ -699,7 +691,8 @@ fence_list(const struct keeper *keeper, char *text, size_t size)
 	for (unsigned i = 0;
 	     connection_node_at(keeper, i, &node, name, sizeof(name)); i++) {
 		int more = snprintf(text + n, size - n, "%s,%u,%s\n", name,
-		    node, is_member(keeper, node) ? "on" : "off");
+		    node,
+		    decide_view_has(&keeper->fence.group, node) ? "on" : "off");
 
 		if (more < 0 || (size_t)more >= size - n)
 			break;

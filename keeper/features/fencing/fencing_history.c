@@ -182,24 +182,6 @@ fencing_history_mark_fenced(const struct keeper *keeper, struct qdevice *status)
 	}
 }
 
-const struct fencings *
-fencing_history_fencings(const struct keeper *keeper)
-{
-	return &keeper->fencing_history.fencings;
-}
-
-unsigned
-fencing_history_nknown(const struct keeper *keeper)
-{
-	return keeper->fencing_history.nknown;
-}
-
-struct moment
-fencing_history_event_at(const struct keeper *keeper)
-{
-	return keeper->fencing_history.event_at;
-}
-
 /*
  * A child process reads Pacemaker's fencing history.
  */
@@ -217,16 +199,28 @@ fencing_history_event_at(const struct keeper *keeper)
 #define SOON_MS       3000
 #define LATER_MS      60000
 
-bool
-fencing_poll_is_due(const struct fencing_poll_facts *facts)
+/* Returns true if a fencing after the loss was found. */
+static bool
+knows_fencing(const struct fencing_poll *poll)
 {
-	if (facts->lost_ms >= FRESH_MS)
-		return facts->is_first && facts->read_ms >= LATER_MS;
-	if (facts->is_promoting && !facts->is_known &&
-	    facts->npromoting < PROMOTING_MAX)
-		return facts->read_ms >= PROMOTING_MS;
-	return facts->is_first &&
-	       facts->read_ms >= (facts->is_awaited ? AWAITED_MS : SOON_MS);
+	for (unsigned i = 0; i < poll->last.n; i++)
+		if (poll->last.events[i].when_s >= poll->lost_s)
+			return true;
+	return false;
+}
+
+bool
+decide_fencing_poll(const struct fencing_poll *poll, bool is_awaited,
+    bool is_promoting, struct moment now)
+{
+	int64_t read_ms = moment_between_ms(poll->read, now);
+
+	if (!moment_is_recent(poll->lost, FRESH_MS, now))
+		return poll->is_first && read_ms >= LATER_MS;
+	if (is_promoting && !knows_fencing(poll) &&
+	    poll->npromoting < PROMOTING_MAX)
+		return read_ms >= PROMOTING_MS;
+	return poll->is_first && read_ms >= (is_awaited ? AWAITED_MS : SOON_MS);
 }
 
 void
@@ -272,50 +266,19 @@ fencing_poll_newest_s(const struct keeper *keeper, const char *node)
 	return fence_events_newest_s(&keeper->fencing_poll.last, node);
 }
 
-static bool
-knows_fencing(const struct keeper *keeper)
-{
-	const struct fencing_poll *poll_state = &keeper->fencing_poll;
-
-	for (unsigned i = 0; i < poll_state->last.n; i++)
-		if (poll_state->last.events[i].when_s >= poll_state->lost_s)
-			return true;
-	return false;
-}
-
-static bool
-has_page(struct keeper *keeper)
-{
-	struct fencing_poll *poll_state = &keeper->fencing_poll;
-
-	poll_state->page = keeper->io->background_task_share(
-	    poll_state->page, sizeof(*poll_state->page));
-	return poll_state->page != NULL;
-}
-
 void
 fencing_poll_tick(struct keeper *keeper, struct moment now)
 {
 	struct fencing_poll *poll_state = &keeper->fencing_poll;
 	bool is_promoting = activity_any_is_promoting(keeper);
-	struct fencing_poll_facts facts = { .is_first = poll_state->is_first,
-		.is_awaited =
-		    qdevice_state_is_holding(&keeper->qdevice_state, now),
-		.is_promoting = is_promoting,
-		.is_known = knows_fencing(keeper),
-		.npromoting = poll_state->npromoting,
-		.lost_ms = !moment_is_set(poll_state->lost)
-			       ? FRESH_MS
-			       : moment_between_ms(poll_state->lost, now),
-		.read_ms = moment_between_ms(poll_state->read, now) };
+	bool is_awaited = qdevice_state_is_holding(&keeper->qdevice_state, now);
 
-	if (!fencing_poll_is_due(&facts) ||
+	if (!decide_fencing_poll(poll_state, is_awaited, is_promoting, now) ||
 	    background_task_is_under_way(&poll_state->reader) ||
-	    !has_page(keeper))
+	    !KEEPER_IO_SHARE(keeper->io, poll_state->page))
 		return;
 	poll_state->read = now;
 	poll_state->npromoting += is_promoting;
-	poll_state->reader.may_be_left = true;
 	keeper->io->background_task_begin(
 	    &poll_state->reader, read_history, keeper, on_history_read, keeper);
 }

@@ -28,7 +28,10 @@ struct wire_packet;
 struct fencing_history {
 	struct partition_group group;
 	struct fencings fencings;
+	/* How many fencings this keeper has learned about, including those in
+	 * its file. */
 	unsigned nknown;
+	/* When it learned of the newest one; 0: before it started. */
 	struct moment event_at;
 	struct moment retry_at; /* when a failed write is repeated */
 	bool is_new;            /* the list is newer than its file */
@@ -58,14 +61,6 @@ void fencing_history_tick(struct keeper *keeper, struct moment now);
 /* Reports to the quorum device which of the missing nodes were fenced. */
 void fencing_history_mark_fenced(
     const struct keeper *keeper, struct qdevice *status);
-
-const struct fencings *fencing_history_fencings(const struct keeper *keeper);
-
-/* The first function returns the number of fencings that this keeper has
- * learned about, including those in its file. The second returns when it
- * learned of the newest one, or 0 if that was before it started. */
-unsigned fencing_history_nknown(const struct keeper *keeper);
-struct moment fencing_history_event_at(const struct keeper *keeper);
 
 /*
  * The keeper reads Pacemaker's fencing history, to add fencings by other
@@ -100,20 +95,13 @@ void fencing_poll_tick(struct keeper *keeper, struct moment now);
 /* Returns the wall clock time of the node's last known fencing, or 0. */
 int64_t fencing_poll_newest_s(const struct keeper *keeper, const char *node);
 
-/* The input of fencing_poll_is_due(), which is pure. Pacemaker's fencing
- * history is read often after the loss of a member, and otherwise rarely. */
-struct fencing_poll_facts {
-	bool is_first; /* this node is the group's first member */
-	/* This partition waits for a fencing before it can continue. */
-	bool is_awaited;
-	bool is_promoting; /* this node is promoting a database */
-	bool is_known;     /* a fencing after the loss was found */
-	/* Number of reads that were made during a promotion since a member was
-	 * last lost. */
-	unsigned npromoting;
-	int64_t lost_ms; /* since a member was lost */
-	int64_t read_ms; /* since the last read */
-};
-bool fencing_poll_is_due(const struct fencing_poll_facts *facts);
+/*
+ * Returns true if it is time to read Pacemaker's fencing history: often after
+ * the loss of a member, and otherwise rarely. is_awaited: this partition waits
+ * for a fencing before it can continue. is_promoting: this node is promoting a
+ * database.
+ */
+bool decide_fencing_poll(const struct fencing_poll *poll, bool is_awaited,
+    bool is_promoting, struct moment now);
 
 #endif

@@ -32,17 +32,6 @@ double_primary_fork(const struct database *database, uint64_t term)
 }
 
 static bool
-somebody_has_a_grant(const struct database *database, struct moment now)
-{
-	const struct peers *peers = &database->peers;
-
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->has_grant)
-			return true;
-	return promotion_status_has_grant(database);
-}
-
-static bool
 is_overruled(const struct database *database, struct moment now)
 {
 	const struct record *record = view_record(&database->view);
@@ -52,7 +41,8 @@ is_overruled(const struct database *database, struct moment now)
 	       observer_sees_primary(database) &&
 	       record->term > database->observer.seen.state.term &&
 	       !record_is_primary(record, &data) &&
-	       !somebody_has_a_grant(database, now);
+	       !promotion_status_has_grant(database) &&
+	       !PEERS_ANY(report, &database->peers, now, report->has_grant);
 }
 
 /* Log which commits are given up, while their WAL still exists. */

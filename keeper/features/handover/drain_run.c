@@ -49,16 +49,6 @@ drain_run_request(
 	database_report(database, now);
 }
 
-static bool
-is_wanted(const struct peers *peers, uint64_t term, struct moment now)
-{
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->drain.wanted_term != 0 &&
-		    report->drain.wanted_term == (uint32_t)term)
-			return true;
-	return false;
-}
-
 /*
  * Once in each term, a primary assumes that an earlier drain (a stop of writes
  * before a switchover) has left its entry in postgresql.conf, and removes it.
@@ -78,7 +68,9 @@ gather_drain_facts(const struct database *database, struct moment now,
 		.is_primary =
 		    is_primary && record->primary.node == database->self,
 		.term = record->term,
-		.is_wanted = is_wanted(&database->peers, record->term, now),
+		.is_wanted = PEERS_ANY(report, &database->peers, now,
+		    report->drain.wanted_term != 0 &&
+			report->drain.wanted_term == (uint32_t)record->term),
 		.drained_term = run->term,
 		.is_switching = database->switchover.node != 0,
 		.may_be_marked =
@@ -260,9 +252,6 @@ drain_run_is_checkpointing(struct database *database, struct moment now)
 	    is_checkpoint_useful(database, now)) {
 		run->begun_at = now;
 		run->term = view_last_record(&database->view)->term;
-		/* If no child process can be started, skip the checkpoint,
-		 * because the server's shutdown writes the same buffers. */
-		run->writer.may_be_left = true;
 		database->keeper->io->background_task_begin(&run->writer,
 		    write_checkpoint, &database->observer.worker.instance,
 		    on_checkpoint_end, database);

@@ -37,16 +37,6 @@ count_votes(const struct view *view, struct forecast_facts *facts)
 	}
 }
 
-static bool
-lacks_gateway(const struct peers *peers, uint32_t primary, struct moment now)
-{
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->node != primary &&
-		    !decide_gateway_reach_is_too_low(&report->reach))
-			return false;
-	return true;
-}
-
 bool
 forecast_may_act_alone(
     const struct database *database, uint32_t node, struct moment now)
@@ -95,8 +85,9 @@ forecast_facts_gather(const struct database *database, struct moment now,
 	}
 	ret_facts->tolerance_s = database->peers.tolerance_s;
 	count_votes(&database->view, ret_facts);
-	ret_facts->lacks_gateway =
-	    lacks_gateway(&database->peers, ret_facts->primary, now);
+	ret_facts->lacks_gateway = !PEERS_ANY(report, &database->peers, now,
+	    report->node != ret_facts->primary &&
+		!decide_gateway_reach_is_too_low(&report->reach));
 }
 
 static bool

@@ -63,13 +63,9 @@ end_restart(struct database *database, const char *sentence)
 static bool
 all_yield(const struct database *database, struct moment now)
 {
-	const struct peers *peers = &database->peers;
-
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->node != database->self && report->has_database &&
-		    report->yields != database->restart_in_place.number)
-			return false;
-	return true;
+	return !PEERS_ANY(report, &database->peers, now,
+	    report->node != database->self && report->has_database &&
+		report->yields != database->restart_in_place.number);
 }
 
 void

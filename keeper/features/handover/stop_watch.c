@@ -3,10 +3,11 @@
 
 #include <string.h>
 
+#include "fencing/tolerance.h"
 #include "keeper/core/promotion/decide_successor.h"
 #include "keeper/core/promotion/promotion_facts.h"
 #include "keeper/database.h"
-#include "keeper/features/handover/gateway_reach.h"
+#include "keeper/keeper.h"
 #include "keeper/services/group/reach.h"
 #include "lib/log.h"
 
@@ -127,12 +128,51 @@ observe_server(struct database *database, struct moment now)
 	    is_silent || watch->troubles[TROUBLE_LOGINS].is_overdue, now);
 }
 
+/* Returns a running standby that reaches more gateways, or NULL. */
+static const struct report *
+find_better_reach(
+    const struct database *database, const struct reach *own, struct moment now)
+{
+	const struct peers *peers = &database->peers;
+
+	PEERS_EACH_REPORTING (report, peers, now)
+		if (report->node != database->self &&
+		    report_has_position(report) &&
+		    decide_gateway_reach_is_less(own, &report->reach))
+			return report;
+	return NULL;
+}
+
+/* Notes since when this primary reaches fewer gateways than a standby. */
+static void
+observe_gateways(struct database *database, struct moment now)
+{
+	struct reach own =
+	    qdevice_state_reach(&database->keeper->qdevice_state, now);
+	const struct report *better =
+	    observer_sees_primary(database)
+		? find_better_reach(database, &own, now)
+		: NULL;
+
+	if (better == NULL) {
+		database->out_of_reach_since = MOMENT_UNSET;
+		return;
+	}
+	if (moment_is_set(database->out_of_reach_since))
+		return;
+	database->out_of_reach_since = now;
+	log_warning("%s: the primary reaches %u of %u gateways, and %s %u",
+	    database->name, own.nanswering, own.ngateways, better->name,
+	    better->reach.nanswering);
+}
+
 static void
 observe_service(struct database *database, struct moment now)
 {
 	struct stop_watch *watch = &database->stop_watch;
 	const struct own_defect *own = &database->own_defect;
 	bool serves = observer_sees_primary(database);
+	int64_t gateway_ms = (int64_t)database->registration.gateway_s * 1000;
 
 	NOTE(TROUBLE_COMMITS, serves && database->commit_watch.is_overdue, true,
 	    now);
@@ -143,7 +183,11 @@ observe_service(struct database *database, struct moment now)
 	    true, now);
 	NOTE(TROUBLE_GATEWAY,
 	    serves && moment_is_set(database->out_of_reach_since),
-	    gateway_reach_is_overdue(database, now), now);
+	    gateway_ms != 0 && moment_is_due(database->out_of_reach_since,
+				   tolerance_silence_ms(
+				       database->peers.tolerance_s, gateway_ms),
+				   now),
+	    now);
 }
 
 /*
@@ -404,6 +448,7 @@ stop_watch_tick(struct database *database, struct moment now)
 
 	follow_server(watch, database->observer.pid);
 	observe_peers(database, now);
+	observe_gateways(database, now);
 	if (!database->is_registered)
 		watch->monitor = (struct request_monitor){ 0 };
 	if (database->observer.is_standing_down && watch->is_stopping)

@@ -71,18 +71,6 @@ decide_switchover(const struct switchover_facts *facts,
 	return false;
 }
 
-static bool
-is_under_way(const struct database *database, struct moment now)
-{
-	const struct peers *peers = &database->peers;
-
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->has_grant)
-			return true;
-	return moment_left_ms(database->switchover.until, now) > 0 &&
-	       database->switchover.node != 0;
-}
-
 static void
 gather_facts(const struct database *database, uint32_t node, bool is_forced,
     struct moment now, struct switchover_facts *ret_facts)
@@ -99,7 +87,10 @@ gather_facts(const struct database *database, uint32_t node, bool is_forced,
 	ret_facts->has_primary = primary != NULL;
 	if (primary != NULL)
 		ret_facts->primarys_defect = primary->defect.kind;
-	ret_facts->is_under_way = is_under_way(database, now);
+	ret_facts->is_under_way =
+	    PEERS_ANY(other, &database->peers, now, other->has_grant) ||
+	    (database->switchover.node != 0 &&
+		moment_left_ms(database->switchover.until, now) > 0);
 	if (peer == NULL || report == NULL)
 		return;
 	ret_facts->replay_ms = peer->replay.delay_ms;

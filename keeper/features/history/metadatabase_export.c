@@ -254,9 +254,9 @@ add_events(struct database *database, struct export_request *request)
 		if (!history->entries[i].is_exported)
 			request->entries[request->n++] =
 			    promotion_of(&history->entries[i]);
-	if (export->nfencings_exported != fencing_history_nknown(keeper))
-		request->fencings = *fencing_history_fencings(keeper);
-	export->nfencings_sent = fencing_history_nknown(keeper);
+	if (export->nfencings_exported != keeper->fencing_history.nknown)
+		request->fencings = keeper->fencing_history.fencings;
+	export->nfencings_sent = keeper->fencing_history.nknown;
 }
 
 static const struct export_request *
@@ -308,10 +308,10 @@ since_event_ms(const struct database *database, struct moment now)
 	int64_t promotion_ms =
 	    moment_between_ms(database->history_run.added_at, now);
 	int64_t fencing_ms =
-	    moment_between_ms(fencing_history_event_at(database->keeper), now);
+	    moment_between_ms(database->keeper->fencing_history.event_at, now);
 
 	return database->metadatabase_export.nfencings_exported ==
-			   fencing_history_nknown(database->keeper) ||
+			   database->keeper->fencing_history.nknown ||
 		       promotion_ms < fencing_ms
 		   ? promotion_ms
 		   : fencing_ms;
@@ -327,7 +327,7 @@ choose_action(const struct database *database, struct moment now)
 		.is_under_way = export->fd >= 0 || export->child.dying != 0,
 		.is_primary = observer_sees_primary(database),
 		.nunexported = history_count_unexported(&database->history) +
-			       fencing_history_nknown(database->keeper) -
+			       database->keeper->fencing_history.nknown -
 			       export->nfencings_exported,
 		.since_event_ms = since_event_ms(database, now),
 		.was_tried = export->was_tried,
@@ -342,6 +342,7 @@ void
 metadatabase_export_tick(struct database *database, struct moment now)
 {
 	struct metadatabase_export *export = &database->metadatabase_export;
+	enum export_verdict verdict;
 
 	(void)database->keeper->io->worker_exec_is_reaped(&export->child);
 	if (export->fd >= 0 && moment_left_ms(export->deadline, now) == 0)
@@ -349,17 +350,9 @@ metadatabase_export_tick(struct database *database, struct moment now)
 		    database, "the export process does not respond", now);
 	check_target(database);
 	write_exported(database);
-	switch (choose_action(database, now)) {
-	case EXPORT_NOT_WANTED:
-	case EXPORT_LATER:
-		break;
-	case EXPORT_PROBE:
-		start_export(database, true, now);
-		break;
-	case EXPORT_WRITE:
-		start_export(database, false, now);
-		break;
-	}
+	verdict = choose_action(database, now);
+	if (verdict == EXPORT_PROBE || verdict == EXPORT_WRITE)
+		start_export(database, verdict == EXPORT_PROBE, now);
 }
 
 /*

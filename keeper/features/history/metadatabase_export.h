@@ -70,7 +70,7 @@ struct metadatabase_export {
 	struct why problem;    /* of the last request; "" if it succeeded */
 	uint64_t dropped_term; /* history_run.dropped_term at the last check */
 	/*
-	 * The values of fencing_history_nknown() for the running export and for
+	 * The values of fencing_history.nknown for the running export and for
 	 * the last successful one. They are not stored: after a restart, the
 	 * keeper exports all fencings again, and the metadatabase ignores known
 	 * ones.

@@ -3,6 +3,7 @@
 
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,7 +14,7 @@
 #include "keeper/core/promotion/switchover.h"
 #include "keeper/core/sync/rule_text.h"
 #include "keeper/database.h"
-#include "keeper/features/cib/cib_watch.h"
+#include "keeper/features/cib/snapshot.h"
 #include "keeper/features/handover/restart_in_place.h"
 #include "keeper/features/pacemaker/decide_score.h"
 #include "keeper/features/pacemaker/pacemaker_worker.h"
@@ -25,29 +26,15 @@
 #include "lib/log.h"
 #include "lib/text.h"
 
-static void
-set_text(struct attribute_values *values, enum attribute_kind which,
-    const char *value)
+static void __attribute__((format(printf, 3, 4)))
+set_value(struct attribute_values *values, enum attribute_kind which,
+    const char *format, ...)
 {
-	snprintf(values->value[which], ATTRIBUTE_MAX, "%.*s", ATTRIBUTE_MAX - 1,
-	    value);
-}
+	va_list ap;
 
-static void
-set_number(
-    struct attribute_values *values, enum attribute_kind which, uint64_t number)
-{
-	snprintf(values->value[which], ATTRIBUTE_MAX, "%" PRIu64, number);
-}
-
-static void
-format_build(const struct report *own, struct attribute_values *values)
-{
-	char text[32] = "building";
-
-	if (own->percent >= 0)
-		snprintf(text, sizeof(text), "building %d%%", own->percent);
-	set_text(values, ATTR_STATE, text);
+	va_start(ap, format);
+	vsnprintf(values->value[which], ATTRIBUTE_MAX, format, ap);
+	va_end(ap);
 }
 
 /*
@@ -58,39 +45,39 @@ format_build(const struct report *own, struct attribute_values *values)
 static void
 format_role(const struct report *own, struct attribute_values *values)
 {
-	char text[ATTRIBUTE_MAX];
 	enum detail detail = own->detail == DETAIL_CONNECTING
 				 ? DETAIL_DISCONNECTED
 				 : own->detail;
 	bool bare = detail == DETAIL_NORMAL || detail == DETAIL_UNKNOWN;
 
-	snprintf(text, sizeof(text), "%s %s%s%s%s", db_role_text(own->role),
+	set_value(values, ATTR_STATE, "%s %s%s%s%s", db_role_text(own->role),
 	    db_state_text(own->db_state), bare ? "" : " (",
 	    bare ? "" : db_detail_text(detail), bare ? "" : ")");
-	set_text(values, ATTR_STATE, text);
 }
 
 static void
 format_state(const struct report *own, struct attribute_values *values)
 {
-	if (own->building)
-		format_build(own, values);
+	if (own->building && own->percent >= 0)
+		set_value(values, ATTR_STATE, "building %d%%", own->percent);
+	else if (own->building)
+		set_value(values, ATTR_STATE, "building");
 	else if (own->running && own->answered)
 		format_role(own, values);
 	else if (own->running)
-		set_text(values, ATTR_STATE, "does not answer");
+		set_value(values, ATTR_STATE, "does not answer");
 }
 
 static void
 format_score(const struct score_verdict *score, struct attribute_values *values)
 {
 	if (score->score != SCORE_NONE) {
-		set_number(values, ATTR_SCORE,
+		set_value(values, ATTR_SCORE, "%" PRIu64,
 		    (uint64_t)score->score - score->deduction);
 		return;
 	}
-	set_text(values, ATTR_SCORE, ATTRIBUTE_NEVER);
-	set_text(values, ATTR_PROMOTION, score->why.text);
+	set_value(values, ATTR_SCORE, ATTRIBUTE_NEVER);
+	set_value(values, ATTR_PROMOTION, "%s", score->why.text);
 }
 
 /* For example "n2=Quorum n3=Async". */
@@ -123,7 +110,7 @@ format_is_sync(
 			0 &&
 		    (strcasecmp(sender->sync_state, "Sync") == 0 ||
 			strcasecmp(sender->sync_state, "Quorum") == 0))
-			set_text(values, ATTR_SYNC, ATTRIBUTE_IS_SYNC);
+			set_value(values, ATTR_SYNC, ATTRIBUTE_IS_SYNC);
 	}
 }
 
@@ -136,25 +123,14 @@ format_positions(
 
 	if (own->lsn.bytes == 0)
 		return;
-	set_text(values, ATTR_LSN, lsn_text(own->lsn, text));
+	set_value(values, ATTR_LSN, "%s", lsn_text(own->lsn, text));
 	if (primary == NULL || primary->node == own->node ||
 	    primary->lsn.bytes == 0)
 		return;
-	set_number(values, ATTR_LAG,
+	set_value(values, ATTR_LAG, "%" PRIu64,
 	    primary->lsn.bytes > own->lsn.bytes
 		? primary->lsn.bytes - own->lsn.bytes
 		: 0);
-}
-
-/* For example "held (soft)". */
-static void
-format_lease(const struct report *own, struct attribute_values *values)
-{
-	char text[ATTRIBUTE_MAX];
-
-	snprintf(text, sizeof(text), "held (%s)",
-	    report_watchdog_text(own->watchdog));
-	set_text(values, ATTR_LEASE, text);
 }
 
 void
@@ -168,16 +144,18 @@ node_attributes_fill(
 		return;
 	format_score(source->score, ret_values);
 	if (source->has_permanent)
-		set_number(ret_values, ATTR_PERMANENT, SCORE_PERMANENT);
+		set_value(ret_values, ATTR_PERMANENT, "%" PRIu64,
+		    (uint64_t)SCORE_PERMANENT);
 	format_state(own, ret_values);
 	if (own->leased)
-		format_lease(own, ret_values);
+		set_value(ret_values, ATTR_LEASE, "held (%s)",
+		    report_watchdog_text(own->watchdog));
 	if (!own->running || !own->answered)
 		return;
 	if (own->term != 0)
-		set_number(ret_values, ATTR_TERM, own->term);
+		set_value(ret_values, ATTR_TERM, "%" PRIu64, own->term);
 	if (own->role == ROLE_PRIMARY) {
-		set_text(ret_values, ATTR_RECORD, source->record);
+		set_value(ret_values, ATTR_RECORD, "%s", source->record);
 		format_sync(own, ret_values);
 	} else {
 		format_is_sync(source, ret_values);
@@ -209,7 +187,7 @@ node_attributes_name(const char *database, enum attribute_kind which,
 
 /* True for attributes that change with each commit. */
 static bool
-attribute_values_is_position(enum attribute_kind which)
+is_position(enum attribute_kind which)
 {
 	return which == ATTR_LSN || which == ATTR_LAG;
 }
@@ -495,9 +473,8 @@ fill_values(struct database *database, const struct report *own,
 static bool
 has_changed(const struct attribute_values *a, const struct attribute_values *b)
 {
-	for (unsigned i = 0; i < ATTR_COUNT; i++)
-		if (!attribute_values_is_position((enum attribute_kind)i) &&
-		    strcmp(a->value[i], b->value[i]) != 0)
+	for (enum attribute_kind i = 0; i < ATTR_COUNT; i++)
+		if (!is_position(i) && strcmp(a->value[i], b->value[i]) != 0)
 			return true;
 	return false;
 }
@@ -549,22 +526,6 @@ node_attributes_tick(
 }
 
 static bool
-another_has_grant(const struct database *database, struct moment now)
-{
-	const struct peers *peers = &database->peers;
-
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		uint32_t node = peers->peer[i].node;
-		const struct report *report = peers_find(peers, node, now);
-
-		if (node != database->self && report != NULL &&
-		    report->has_grant)
-			return true;
-	}
-	return false;
-}
-
-static bool
 has_promoted_itself(const struct database *database, struct moment now)
 {
 	const struct record *record = view_last_record(&database->view);
@@ -606,11 +567,12 @@ attribute_update_facts(const struct database *database, struct moment now)
 		/* After a reload-agent on the primary, a changed attribute
 		 * could make Pacemaker treat the primary as a standby. */
 		.is_relearning = primary != NULL && primary->relearning,
-		.reload_may_follow =
-		    cib_watch_reload_may_follow(database->keeper, now),
+		.reload_may_follow = agent_reload_may_follow(
+		    &database->keeper->snapshot_reader.watch.changes, now),
 		.awaits_demote =
 		    awaits_demote(&database->switchover, primary, now),
-		.another_has_grant = another_has_grant(database, now),
+		.another_has_grant = PEERS_ANY(report, &database->peers, now,
+		    report->node != database->self && report->has_grant),
 		.had_grant = moment_is_set(attributes->grant_at),
 		.since_grant_ms = moment_between_ms(attributes->grant_at, now),
 		.has_promoted_itself = has_promoted_itself(database, now),
@@ -682,7 +644,7 @@ is_due(const struct node_attributes *attributes, enum attribute_kind which,
 		return true;
 	if (!differs || !is_settled)
 		return false;
-	return !attribute_values_is_position(which) ||
+	return !is_position(which) ||
 	       moment_between_ms(attributes->positions_at, now) >= POSITIONS_MS;
 }
 
@@ -720,10 +682,9 @@ fill_message(struct database *database, struct moment now,
 		add_attribute(database, ATTR_PERMANENT, message);
 		return;
 	}
-	for (unsigned i = 0; i < ATTR_COUNT; i++)
-		if (is_due(attributes, (enum attribute_kind)i, is_settled, now))
-			add_attribute(
-			    database, (enum attribute_kind)i, message);
+	for (enum attribute_kind i = 0; i < ATTR_COUNT; i++)
+		if (is_due(attributes, i, is_settled, now))
+			add_attribute(database, i, message);
 	/*
 	 * Pacemaker has lost the score, and no new one is known yet. Mark it as
 	 * unknown, so that the next score is sent even if it equals the lost

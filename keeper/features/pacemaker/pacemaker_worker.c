@@ -11,15 +11,6 @@
  * to be restarted. */
 #define MESSAGE_MS 5000
 
-/* Returns false if the message has an invalid size. The sender terminates all
- * strings, so they are not checked. */
-static bool
-is_sound(const struct pacemaker_worker_message *message, ssize_t n)
-{
-	return n == (ssize_t)sizeof(*message) &&
-	       message->nattributes <= PACEMAKER_WORKER_ATTRIBUTES_MAX;
-}
-
 static bool
 publish_attributes(const struct pacemaker_worker_message *message,
     struct moment deadline, struct why *why)
@@ -47,37 +38,22 @@ publish_attributes(const struct pacemaker_worker_message *message,
 					    message->node, deadline, why));
 }
 
-static struct pacemaker_worker_answer
-handle_message(const struct pacemaker_worker_message *message, ssize_t n)
-{
-	struct moment deadline = moment_after(moment_now(), MESSAGE_MS);
-	struct pacemaker_worker_answer answer = { .ok = false };
-
-	if (!is_sound(message, n))
-		why_set(&answer.why,
-		    "the process that talks to Pacemaker did not understand");
-	else if (message->is_failure)
-		answer.ok = pacemaker_report_failure(
-		    message->resource, deadline, &answer.why);
-	else
-		answer.ok = publish_attributes(message, deadline, &answer.why);
-	return answer;
-}
-
 static void
 serve_messages(int fd)
 {
 	static struct pacemaker_worker_message message;
-	struct pacemaker_worker_answer answer;
-	ssize_t n;
 
-	for (;;) {
-		do
-			n = recv(fd, &message, sizeof(message), 0);
-		while (n < 0 && errno == EINTR);
-		if (n <= 0)
-			return;
-		answer = handle_message(&message, n);
+	while (TEMP_FAILURE_RETRY(recv(fd, &message, sizeof(message), 0)) ==
+		   (ssize_t)sizeof(message) &&
+	       message.nattributes <= PACEMAKER_WORKER_ATTRIBUTES_MAX) {
+		struct moment deadline = moment_after(moment_now(), MESSAGE_MS);
+		struct pacemaker_worker_answer answer = { .ok = false };
+
+		answer.ok =
+		    message.is_failure
+			? pacemaker_report_failure(
+			      message.resource, deadline, &answer.why)
+			: publish_attributes(&message, deadline, &answer.why);
 		if (send(fd, &answer, sizeof(answer), MSG_NOSIGNAL) < 0)
 			return;
 	}

@@ -96,14 +96,11 @@ fill_others(const struct database *database, struct moment now,
 static bool
 somebody_replays(const struct database *database, struct moment now)
 {
-	const struct peers *peers = &database->peers;
-
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report_has_position(report) && !report_is_primary(report) &&
-		    !report->replayed_all &&
-		    peers_get(peers, report->node)->replay.delay_ms < REPLAY_MS)
-			return true;
-	return false;
+	return PEERS_ANY(report, &database->peers, now,
+	    report_has_position(report) && !report_is_primary(report) &&
+		!report->replayed_all &&
+		peers_get(&database->peers, report->node)->replay.delay_ms <
+		    REPLAY_MS);
 }
 
 /* Returns true if a standby is promoting itself, as after gs_ctl switchover. If
@@ -112,14 +109,10 @@ somebody_replays(const struct database *database, struct moment now)
 static bool
 somebody_promotes_itself(const struct database *database, struct moment now)
 {
-	const struct peers *peers = &database->peers;
-
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->running && !report->has_grant &&
-		    (report->db_state == DB_STATE_WAIT_PROMOTING ||
-			report->db_state == DB_STATE_PROMOTING))
-			return true;
-	return false;
+	return PEERS_ANY(report, &database->peers, now,
+	    report->running && !report->has_grant &&
+		(report->db_state == DB_STATE_WAIT_PROMOTING ||
+		    report->db_state == DB_STATE_PROMOTING));
 }
 
 static bool

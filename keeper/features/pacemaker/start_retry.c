@@ -3,7 +3,7 @@
 
 #include "keeper/core/region/region_state.h"
 #include "keeper/database.h"
-#include "keeper/features/cib/cib_watch.h"
+#include "keeper/features/cib/snapshot.h"
 #include "keeper/features/pacemaker/decide_score.h"
 #include "keeper/features/pacemaker/score_facts.h"
 #include "keeper/keeper.h"
@@ -55,18 +55,6 @@ start_retry_on_registration(
 	retry->registered_at = now;
 }
 
-static bool
-has_too_few(const struct peers *peers, const struct rule_group *group,
-    struct moment now)
-{
-	unsigned n = 0;
-
-	PEERS_EACH_REPORTING (report, peers, now)
-		n += report->answered && report->receiving &&
-		     rule_group_find(group, report->node) != NULL;
-	return n < group->k;
-}
-
 /* True if there is no primary, or it has too few synchronous standbys. False if
  * no start could end the wait, as without a majority, and before the first
  * promotion, when there are no clients yet. */
@@ -82,7 +70,10 @@ do_clients_wait(const struct database *database, struct moment now)
 	if (rule == NULL)
 		return false;
 	for (unsigned i = 0; i < rule->ngroups; i++)
-		if (has_too_few(&database->peers, &rule->groups[i], now))
+		if (PEERS_COUNT(report, &database->peers, now,
+			report->answered && report->receiving &&
+			    rule_group_find(&rule->groups[i], report->node) !=
+				NULL) < rule->groups[i].k)
 			return true;
 	return peers_primary(&database->peers, now) == NULL;
 }
@@ -155,7 +146,8 @@ is_due(const struct database *database, int64_t waited_ms, struct moment now)
 	    .has_primary = primary != NULL,
 	    .has_other_candidate = decide_score_has_other_candidate(&scores),
 	    .may_be_reloaded =
-		cib_watch_reload_may_follow(database->keeper, now) ||
+		agent_reload_may_follow(
+		    &database->keeper->snapshot_reader.watch.changes, now) ||
 		(primary != NULL && primary->relearning),
 	});
 }
@@ -218,7 +210,6 @@ start_retry_tick(struct database *database, struct moment now)
 		return;
 	retry->is_ordered = false;
 	retry->failed_at = MOMENT_UNSET;
-	retry->task.may_be_left = true;
 	database->keeper->io->background_task_begin(
 	    &retry->task, clear_failure, database, NULL, NULL);
 }

@@ -14,6 +14,14 @@
 	"scp -p " REGION_KEY_FILE                                              \
 	" NODE:/etc/corosync/   # the same file on every node of both regions"
 
+static void
+advise(struct findings *findings, enum finding_id id, const char *sentence,
+    const char *remedy)
+{
+	findings_set_remedy(
+	    findings_raise_on(findings, id, "", "%s", sentence), "%s", remedy);
+}
+
 static bool
 is_active(const struct region_alarm *alarm, struct moment now)
 {
@@ -63,17 +71,14 @@ find_signing(const struct database *database, const struct region_facts *facts,
 	if (key->problem.text[0] != '\0')
 		raise_key_problem(key, is_required, findings);
 	if (is_active(&state->refusal, now)) {
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGION_NOTICE_REFUSED,
-			"", "%s", state->refusal.why.text),
-		    COPY_KEY);
+		advise(findings, FINDING_REGION_NOTICE_REFUSED,
+		    state->refusal.why.text, COPY_KEY);
 		return;
 	}
 	if (facts->is_reporting && !is_required &&
 	    key->state == REGION_KEY_GOOD)
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGION_UNSIGNED, "",
-			"unsigned notices are accepted until every node of both regions runs its database and has the key"),
+		advise(findings, FINDING_REGION_UNSIGNED,
+		    "unsigned notices are accepted until every node of both regions runs its database and has the key",
 		    COPY_KEY);
 }
 
@@ -163,24 +168,20 @@ static void
 raise_contest(const struct region_facts *facts, struct findings *findings)
 {
 	if (decide_region_other_serves(facts) && !facts->has_primary)
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGIONS_BOTH_LEAD, "",
-			"both regions have led, each with its own data, and the other one serves"),
+		advise(findings, FINDING_REGIONS_BOTH_LEAD,
+		    "both regions have led, each with its own data, and the other one serves",
 		    "gaussha region follow");
 	else if (facts->has_primary && !facts->has_head)
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGIONS_BOTH_LEAD, "",
-			"both regions have led, each with its own data, and this one serves"),
+		advise(findings, FINDING_REGIONS_BOTH_LEAD,
+		    "both regions have led, each with its own data, and this one serves",
 		    "gaussha region follow   # in the other region; it is refused while this one is paused");
 	else if (!facts->is_confirmed && facts->other_is_unconfirmed)
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGIONS_BOTH_LEAD, "",
-			"both regions have led, each with its own data, and neither writes"),
+		advise(findings, FINDING_REGIONS_BOTH_LEAD,
+		    "both regions have led, each with its own data, and neither writes",
 		    "gaussha region takeover   # in the region whose data is to stay; gaussha history shows the last promotion of each");
 	else
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGIONS_BOTH_LEAD, "",
-			"both regions lead, each with its own data"),
+		advise(findings, FINDING_REGIONS_BOTH_LEAD,
+		    "both regions lead, each with its own data",
 		    "gaussha status   # again, when one of them has stopped");
 }
 
@@ -196,51 +197,42 @@ find_stances(const struct database *database, const struct region_facts *facts,
 	bool leads = facts->own.stance == REGION_LEADS;
 
 	if (state->settings_problem.text[0] != '\0')
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGION_INVALID, "",
-			"%s", state->settings_problem.text),
-		    "pcs resource config");
+		advise(findings, FINDING_REGION_INVALID,
+		    state->settings_problem.text, "pcs resource config");
 	else if (!facts->is_reporting)
 		find_silence(database, now, findings);
 	else if (decide_region_is_far_ahead(facts))
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGION_NOT_BELIEVED, "",
-			"the other region's state is not believed"),
+		advise(findings, FINDING_REGION_NOT_BELIEVED,
+		    "the other region's state is not believed",
 		    "gaussha status   # in that region");
 	else if (decide_region_is_contested(facts))
 		raise_contest(facts, findings);
 	else if (leads && facts->other.stance == REGION_LEADS)
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGIONS_BOTH_LEAD, "",
-			"both regions lead, each with its own data"),
+		advise(findings, FINDING_REGIONS_BOTH_LEAD,
+		    "both regions lead, each with its own data",
 		    "gaussha region follow   # in the region whose data is to be replaced");
 	else if (!leads && facts->other.stance != REGION_LEADS &&
 		 !region_state_is_busy(database))
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGIONS_NONE_LEADS, "",
-			"neither region leads"),
+		advise(findings, FINDING_REGIONS_NONE_LEADS,
+		    "neither region leads",
 		    "gaussha region takeover   # in the region that had the last primary");
 	else if (facts->own.stance == REGION_HELD)
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGION_REPLACED, "",
-			"this region was replaced by a takeover, and gets no commits"),
+		advise(findings, FINDING_REGION_REPLACED,
+		    "this region was replaced by a takeover, and gets no commits",
 		    "gaussha region follow");
 	else if (facts->other.stance == REGION_HELD)
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGION_REPLACED, "",
-			"the other region was replaced by a takeover, and gets no commits"),
+		advise(findings, FINDING_REGION_REPLACED,
+		    "the other region was replaced by a takeover, and gets no commits",
 		    "gaussha region follow   # in that region");
 	else if (!leads && facts->is_stalled &&
 		 facts->other.stance == REGION_LEADS &&
 		 !moment_is_recent(state->served_at, REGION_AWAY_MS, now))
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGION_NO_PRIMARY, "",
-			"the other region leads, but has no primary"),
+		advise(findings, FINDING_REGION_NO_PRIMARY,
+		    "the other region leads, but has no primary",
 		    "gaussha status   # in that region");
 	else if (region_lag_ms(&state->lag, now) >= LAG_WARNING_MS)
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGION_LAGS, "",
-			"the region that follows is more than a minute behind"),
+		advise(findings, FINDING_REGION_LAGS,
+		    "the region that follows is more than a minute behind",
 		    "gaussha status   # in that region");
 }
 
@@ -278,9 +270,8 @@ region_findings_add(const struct database *database, struct moment now,
 	facts = region_state_facts(database, now);
 	find_stances(database, &facts, now, findings);
 	if (is_active(&state->far_turn, now))
-		findings_set_remedy(
-		    findings_raise_on(findings, FINDING_REGION_FAR_TURN, "",
-			"%s", state->far_turn.why.text),
+		advise(findings, FINDING_REGION_FAR_TURN,
+		    state->far_turn.why.text,
 		    "gaussha status --json   # there; if it shows that turn, run gaussha region follow here, otherwise another machine answers at that address");
 	find_signing(database, &facts, now, findings);
 	find_weak_filter(database, findings);

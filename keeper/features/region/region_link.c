@@ -49,19 +49,6 @@ is_unconfirmed(const struct database *database)
 	return region_state_leads(database) && !database->region.is_confirmed;
 }
 
-static bool
-is_ready(const struct database *database, struct moment now)
-{
-	const struct peers *peers = &database->peers;
-
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->running &&
-		    (!report->receiving ||
-			(report->region & REPORT_REGION_CASCADE) != 0))
-			return false;
-	return true;
-}
-
 static void
 make_notice(const struct database *database, struct moment now,
     struct region_notice *notice)
@@ -80,7 +67,10 @@ make_notice(const struct database *database, struct moment now,
 		.is_taking_over = state->is_taking_over,
 		.is_unconfirmed = is_unconfirmed(database),
 		.is_paused = view_last_record(&database->view)->paused,
-		.is_ready = is_ready(database, now),
+		.is_ready = !PEERS_ANY(report, peers, now,
+		    report->running &&
+			(!report->receiving ||
+			    (report->region & REPORT_REGION_CASCADE) != 0)),
 		.nnodes = state->regions.sides[state->side].nhosts,
 		.nstreaming = region_state_count_streaming(database, now),
 		.capacity_mb = wal_limit_least_capacity_mb(database, now),

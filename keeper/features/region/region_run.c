@@ -67,13 +67,9 @@ record_region(struct database *database, const struct region *region)
 static bool
 is_confirmed_by_member(const struct database *database, struct moment now)
 {
-	const struct peers *peers = &database->peers;
-
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->node != database->self &&
-		    (report->region & REPORT_REGION_CONFIRMED) != 0)
-			return true;
-	return false;
+	return PEERS_ANY(report, &database->peers, now,
+	    report->node != database->self &&
+		(report->region & REPORT_REGION_CONFIRMED) != 0);
 }
 
 /*
@@ -280,13 +276,9 @@ renew_turn(struct database *database, const struct region_facts *facts,
 static bool
 have_standbys_given_way(const struct database *database, struct moment now)
 {
-	const struct peers *peers = &database->peers;
-
-	PEERS_EACH_REPORTING (report, peers, now)
-		if (report->has_database && report->node != database->self &&
-		    (report->region & REPORT_REGION_GIVES_WAY) == 0)
-			return false;
-	return true;
+	return !PEERS_ANY(report, &database->peers, now,
+	    report->has_database && report->node != database->self &&
+		(report->region & REPORT_REGION_GIVES_WAY) == 0);
 }
 
 /* Returns the first node that could be promoted without a loss, or 0. */
@@ -392,15 +384,6 @@ measure_lag(struct database *database, struct moment now)
 		region_lag_on_leader(&database->region.lag, &position);
 }
 
-static bool
-has_server(const struct database *database, struct moment now)
-{
-	PEERS_EACH_REPORTING (report, &database->peers, now)
-		if (report->running)
-			return true;
-	return false;
-}
-
 void
 region_run_tick(struct database *database, struct moment now)
 {
@@ -424,7 +407,7 @@ region_run_tick(struct database *database, struct moment now)
 	end_fast_polling(database, &facts, now);
 	if (record == NULL)
 		return;
-	if (has_server(database, now)) {
+	if (PEERS_ANY(report, &database->peers, now, report->running)) {
 		state->active_at = now;
 		confirm_lead(database, record, &facts, now);
 	}

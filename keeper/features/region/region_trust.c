@@ -217,7 +217,7 @@ on_key_loaded(void *context)
 
 /*
  * Rereads the key every RELOAD_MS in a child process; must be called often.
- * *key is updated when the child ends, unless region_key_forget() is called
+ * *key is updated when the child ends, unless region_trust_forget() is called
  * before. With sets_mark, the child also creates the file DATABASE.signed,
  * which makes signatures mandatory.
  */
@@ -228,11 +228,8 @@ region_key_tick(struct keeper *keeper, struct region_key *key,
 	struct region_key_loader *loader = &keeper->region_key_loader;
 
 	if (background_task_is_under_way(&loader->task) ||
-	    moment_is_recent(key->read_at, RELOAD_MS, now))
-		return;
-	loader->result = keeper->io->background_task_share(
-	    loader->result, sizeof(*loader->result));
-	if (loader->result == NULL)
+	    moment_is_recent(key->read_at, RELOAD_MS, now) ||
+	    !KEEPER_IO_SHARE(keeper->io, loader->result))
 		return;
 	TEXT_COPY(loader->database, database);
 	key->read_at = now;
@@ -241,37 +238,14 @@ region_key_tick(struct keeper *keeper, struct region_key *key,
 	loader->sets_mark =
 	    sets_mark || (key->is_marked && key->state == REGION_KEY_GOOD &&
 			     key->problem.text[0] != '\0');
-	loader->task.may_be_left = true;
 	keeper->io->background_task_begin(
 	    &loader->task, load_key_task, keeper, on_key_loaded, keeper);
-}
-
-static void
-region_key_forget(struct keeper *keeper, struct region_key *key)
-{
-	if (keeper->region_key_loader.target == key)
-		keeper->region_key_loader.target = NULL;
-	explicit_bzero(key, sizeof(*key));
 }
 
 static const uint8_t *
 key_of(const struct region_trust *trust)
 {
 	return trust->key.state == REGION_KEY_GOOD ? trust->key.bytes : NULL;
-}
-
-/*
- * Returns the number of this region's nodes that have verified a notice with
- * their key.
- */
-static unsigned
-region_trust_count_verifying(const struct database *database, struct moment now)
-{
-	unsigned n = 0;
-
-	PEERS_EACH_REPORTING (report, &database->peers, now)
-		n += (report->region & REPORT_REGION_VERIFIES) != 0;
-	return n;
 }
 
 static struct region_signing_facts
@@ -282,9 +256,11 @@ signing_facts(const struct database *database, struct moment now)
 		.is_unattached = state->trust.is_unattached,
 		.is_marked = state->trust.key.is_marked,
 		.verifies = state->trust.verifies,
-		.all_verify = state->side >= 0 &&
-			      region_trust_count_verifying(database, now) >=
-				  state->regions.sides[state->side].nhosts,
+		.all_verify =
+		    state->side >= 0 &&
+		    PEERS_COUNT(report, &database->peers, now,
+			(report->region & REPORT_REGION_VERIFIES) != 0) >=
+			state->regions.sides[state->side].nhosts,
 		.others_verify = state->trust.others_verify,
 	};
 
@@ -328,10 +304,12 @@ region_trust_tick(struct database *database, struct moment now)
 void
 region_trust_forget(struct database *database)
 {
+	struct region_key_loader *loader = &database->keeper->region_key_loader;
 	struct region_trust *trust = &database->region.trust;
 
-	region_key_forget(database->keeper, &trust->key);
-	memset(trust, 0, sizeof(*trust));
+	if (loader->target == &trust->key)
+		loader->target = NULL;
+	explicit_bzero(trust, sizeof(*trust));
 }
 
 void

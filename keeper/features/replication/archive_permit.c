@@ -313,7 +313,6 @@ attend(struct database *database, struct moment now)
 	state->attend_at = moment_after(now, STORAGE_TOUCH_MS);
 	state->outcome =
 	    io->background_task_share(state->outcome, sizeof(*state->outcome));
-	state->task.may_be_left = true;
 	if (state->outcome != NULL)
 		io->background_task_begin(&state->task, attend_claim, database,
 		    on_attended, database);

@@ -253,7 +253,6 @@ hot_standby_on_answer(
 		    database->name);
 	if (answer->unread.n > 0) {
 		readers->unread = answer->unread;
-		readers->resetter.may_be_left = true;
 		database->keeper->io->background_task_begin(&readers->resetter,
 		    reset_unread, database, on_unread_reset, database);
 	}

@@ -136,8 +136,7 @@ static bool
 send_throttled(struct database *database, struct db_worker_request *request,
     struct moment *asked_at, struct moment now)
 {
-	if ((asked_at->ms != 0 &&
-		moment_between_ms(*asked_at, now) < AGAIN_MS) ||
+	if (moment_is_recent(*asked_at, AGAIN_MS, now) ||
 	    observer_ask(database, request, SET_MS, now) == 0)
 		return false;
 	*asked_at = now;
@@ -341,6 +340,16 @@ warn_of_slot(const struct report *primary, bool is_dropped,
 	    slot->name, primary->name);
 }
 
+/* Returns true if the node with this name has left. */
+static bool
+has_left(const struct slot_names *names, const char *name)
+{
+	for (unsigned i = 0; i < names->n; i++)
+		if (strcmp(names->list[i].name, name) == 0)
+			return names->list[i].node == 0;
+	return false;
+}
+
 /* Returns the node for which most WAL is kept, or NULL. */
 static const struct peer *
 find_absent(const struct peers *peers, const struct slot_names *names,
@@ -353,8 +362,8 @@ find_absent(const struct peers *peers, const struct slot_names *names,
 		const struct peer *peer = &peers->peer[i];
 		uint32_t mb = wal_forecast_retained_mb(peers, peer, now);
 
-		if (mb > *ret_mb && !wal_slot_names_has_left(
-					names, peer->report.application_name)) {
+		if (mb > *ret_mb &&
+		    !has_left(names, peer->report.application_name)) {
 			*ret_mb = mb;
 			absent = peer;
 		}
@@ -453,15 +462,6 @@ wal_slot_names_update(struct slot_names *names, const struct peers *peers,
 			add_name(
 			    names, peer->report.application_name, peer->node);
 	}
-}
-
-bool
-wal_slot_names_has_left(const struct slot_names *names, const char *name)
-{
-	for (unsigned i = 0; i < names->n; i++)
-		if (strcmp(names->list[i].name, name) == 0)
-			return names->list[i].node == 0;
-	return false;
 }
 
 /* True for a slot name of openGauss's installer, such as "dn_6002". */

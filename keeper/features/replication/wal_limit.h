@@ -44,9 +44,6 @@ struct slot_names {
 void wal_slot_names_update(struct slot_names *names, const struct peers *peers,
     const struct partition_verdict *cluster);
 
-/* Returns true if the node with this name has left. */
-bool wal_slot_names_has_left(const struct slot_names *names, const char *name);
-
 /*
  * Returns CONTENT_CONTAINED, which allows dropping the slot, for a standby's
  * physical slot, because that only retains WAL. Such a slot is named after a

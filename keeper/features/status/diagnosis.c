@@ -16,11 +16,9 @@
 #include "keeper/features/region/region_findings.h"
 #include "keeper/features/replication/wal_limit.h"
 #include "keeper/features/status/backup_findings.h"
-#include "keeper/features/status/loss_status.h"
-#include "keeper/features/status/region_json.h"
+#include "keeper/features/status/outlook.h"
 #include "keeper/features/status/service_findings.h"
-#include "keeper/features/status/tls_findings.h"
-#include "keeper/features/symptoms/result_findings.h"
+#include "keeper/features/symptoms/result_watch.h"
 #include "keeper/keeper.h"
 #include "keeper/services/database/links.h"
 #include "keeper/services/group/peers.h"
@@ -33,32 +31,19 @@ own_name(const struct database *database)
 	return peers_name(&database->peers, database->self);
 }
 
-/* Adds a finding with a sentence that another module has written. Adds nothing
- * and returns NULL if the sentence is "". */
-static struct finding *
+/* Adds a finding with a sentence that another module has written, unless that
+ * is "". */
+static void
 pass_on(struct findings *findings, enum finding_id id, const char *node,
-    const char *sentence)
+    const char *sentence, const char *remedy)
 {
-	if (sentence[0] == '\0')
-		return NULL;
-	return findings_raise_on(findings, id, node, "%s", sentence);
+	if (sentence[0] != '\0')
+		findings_set_remedy(
+		    findings_raise_on(findings, id, node, "%s", sentence), "%s",
+		    remedy);
 }
 
 /* Findings about the next failure. */
-
-bool
-diagnosis_forecast(const struct database *database,
-    const struct forecast_facts *facts, struct moment now, struct why *ret_why)
-{
-	struct forecast_verdict verdict = decide_forecast(facts);
-
-	decide_forecast_why(
-	    facts, &verdict, peers_names(&database->peers), ret_why);
-	loss_status_forecast(database, facts, now, ret_why);
-	region_json_forecast(database, now, ret_why);
-	return verdict.forecast == FORECAST_TAKES_OVER ||
-	       verdict.forecast == FORECAST_WITH_DEVICE;
-}
 
 /*
  * Reports that no node could take over, or that a possible promotion is
@@ -82,7 +67,7 @@ find_unsafe_failover(const struct database *database, struct moment now,
 	if (peers_have_locked_primary(&database->peers, now))
 		return;
 	forecast_facts_gather(database, now, &facts);
-	if ((diagnosis_forecast(database, &facts, now, &why) && !is_overdue) ||
+	if ((outlook_is_safe(database, &facts, now, &why) && !is_overdue) ||
 	    (region_state_is_on(database) &&
 		region_state_facts(database, now).own.stance != REGION_LEADS))
 		return;
@@ -186,13 +171,10 @@ find_wal(const struct database *database, struct moment now,
 		return;
 	wal_forecast_make(&database->peers, &database->wal_limit.names,
 	    database->registration.wal_limit != 0, now, &forecast);
-	findings_set_remedy(pass_on(findings, FINDING_WAL_KEPT, primary->name,
-				forecast.warning.text),
-	    "%s", forecast.remedy.text);
+	pass_on(findings, FINDING_WAL_KEPT, primary->name,
+	    forecast.warning.text, forecast.remedy.text);
 	wal_slot_loss_find(&database->peers, now, &loss, &remedy);
-	findings_set_remedy(
-	    pass_on(findings, FINDING_LOGICAL_SLOTS, "", loss.text), "%s",
-	    remedy.text);
+	pass_on(findings, FINDING_LOGICAL_SLOTS, "", loss.text, remedy.text);
 }
 
 /* Findings about the nodes' hosts and servers. */
@@ -236,11 +218,9 @@ find_on_host(const struct database *database, const struct report *report,
 	    result_findings_have_defect(database, report))
 		return;
 	decide_defect_why(&report->defect, name, &why);
-	findings_set_remedy(
-	    pass_on(findings,
-		report->running ? FINDING_DEFECT : FINDING_DEFECT_WHILE_DOWN,
-		name, why.text),
-	    "%s", decide_defect_remedy(report->defect.kind));
+	pass_on(findings,
+	    report->running ? FINDING_DEFECT : FINDING_DEFECT_WHILE_DOWN, name,
+	    why.text, decide_defect_remedy(report->defect.kind));
 }
 
 static bool
@@ -363,8 +343,8 @@ find_old_statement(const struct database *database, struct moment now,
 	struct why why;
 
 	syncrep_delay(database, now, &why);
-	(void)pass_on(
-	    findings, FINDING_OLD_STATEMENT, own_name(database), why.text);
+	pass_on(
+	    findings, FINDING_OLD_STATEMENT, own_name(database), why.text, "");
 }
 
 /* Findings about the cluster. */
@@ -376,7 +356,7 @@ find_maintenance(const struct database *database, struct moment now,
 	struct why why;
 
 	maintenance_why(database, now, &why);
-	(void)pass_on(findings, FINDING_MAINTENANCE_PAUSE, "", why.text);
+	pass_on(findings, FINDING_MAINTENANCE_PAUSE, "", why.text, "");
 }
 
 static void
@@ -388,11 +368,10 @@ find_strangers(const struct database *database, struct moment now,
 
 	(void)now;
 	if (identity_problem(keeper, &sentence, &remedy))
-		findings_set_remedy(pass_on(findings, FINDING_FOREIGN_RECORDS,
-					own_name(database), sentence.text),
-		    "%s", remedy.text);
-	findings_set_remedy(pass_on(findings, FINDING_FOREIGN_NODE, "",
-				keeper->links.status.strangers.text),
+		pass_on(findings, FINDING_FOREIGN_RECORDS, own_name(database),
+		    sentence.text, remedy.text);
+	pass_on(findings, FINDING_FOREIGN_NODE, "",
+	    keeper->links.status.strangers.text,
 	    "unless it is a node of a cluster that serves, run pcs cluster destroy there, or switch it off");
 }
 
@@ -407,10 +386,12 @@ find_lost_monitor(const struct database *database, struct moment now,
 	struct why why;
 
 	monitor_watch_why(database, now, &why);
-	findings_set_remedy(
-	    pass_on(findings, FINDING_NOT_MONITORED, node, why.text),
-	    "crm_resource --refresh --resource %s --node %s   # interrupts a primary's address for about a second",
-	    database->name, node);
+	if (why.text[0] != '\0')
+		findings_set_remedy(
+		    findings_raise_on(
+			findings, FINDING_NOT_MONITORED, node, "%s", why.text),
+		    "crm_resource --refresh --resource %s --node %s   # interrupts a primary's address for about a second",
+		    database->name, node);
 }
 
 static void
@@ -422,17 +403,16 @@ find_links(const struct database *database, struct moment now,
 
 	(void)now;
 	if (links_are_left_out(keeper))
-		(void)pass_on(findings, FINDING_NODE_REMOVED, name,
-		    links_removal(keeper));
+		pass_on(findings, FINDING_NODE_REMOVED, name,
+		    links_removal(keeper), "");
 	else
-		findings_set_remedy(pass_on(findings, FINDING_LINK_TROUBLE,
-					name, links_problem(keeper)),
+		pass_on(findings, FINDING_LINK_TROUBLE, name,
+		    links_problem(keeper),
 		    "corosync-cfgtool -n   # on each node, shows its links");
-	findings_set_remedy(pass_on(findings, FINDING_LONG_PACKETS_LOST, "",
-				links_narrow(keeper)),
+	pass_on(findings, FINDING_LONG_PACKETS_LOST, "", links_narrow(keeper),
 	    "ip link set dev INTERFACE mtu BYTES   # on that node, and in its network settings; or raise the MTU of the switch port or tunnel");
-	(void)pass_on(findings, FINDING_CONNECTIONS_UNSHARED, name,
-	    keeper->tcp_sharing.warning.text);
+	pass_on(findings, FINDING_CONNECTIONS_UNSHARED, name,
+	    keeper->tcp_sharing.warning.text, "");
 }
 
 /*
@@ -493,13 +473,13 @@ static void (*const finders[])(const struct database *database,
 	result_findings_add,
 	file_watch_add_findings,
 	find_fallbacks,
-	tls_findings_add,
+	service_findings_add_tls,
 	find_strangers,
 	find_on_nodes,
 	find_unlike,
 	find_wal,
 	backup_findings_add,
-	loss_status_add_findings,
+	outlook_add_findings,
 	find_old_statement,
 	find_lost_monitor,
 	find_links,

@@ -6,6 +6,7 @@
 #include "keeper/services/group/peers.h"
 #include "keeper/services/group/port_results.h"
 #include "keeper/services/group/report.h"
+#include "lib/text.h"
 #include "protocol/findings.h"
 
 /* Lists the nodes whose probe of the target's port had this result. Returns
@@ -82,12 +83,10 @@ static bool
 locks_out_standby(
     const struct peers *peers, const struct report *primary, struct moment now)
 {
-	PEERS_EACH_REPORTING (from, peers, now)
-		if (!from->receiving && !from->cascaded &&
-		    port_results_is_failure(port_results_get(
-			peers, from, primary->node, PORT_REPLICATION)))
-			return true;
-	return false;
+	return PEERS_ANY(from, peers, now,
+	    !from->receiving && !from->cascaded &&
+		port_results_is_failure(port_results_get(
+		    peers, from, primary->node, PORT_REPLICATION)));
 }
 
 static void
@@ -244,6 +243,56 @@ find_staying_primary(
 	}
 }
 
+static void
+find_tls_off(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	char nodes[WHY_MAX / 2] = "";
+
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report->answered && report->survey.is_made &&
+		    fingerprint_has(&report->survey.fingerprint, "ssl", "off"))
+			TEXT_APPEND(nodes, "%s%s", nodes[0] != '\0' ? ", " : "",
+			    report->name);
+	if (nodes[0] != '\0')
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_TLS_OFF, "",
+			"ssl is off on %s: statements, rows and WAL cross the network unencrypted",
+			nodes),
+		    "gaussha tls on --db %s --apply", database->name);
+}
+
+static void
+find_risks(const char *database, const struct report *report,
+    struct findings *findings)
+{
+	const struct tls_risks *risks = &report->tls;
+	struct finding *expiry = NULL;
+
+	if (risks->validity == TLS_EXPIRES)
+		expiry = findings_raise_on(findings,
+		    FINDING_CERTIFICATE_EXPIRES, report->name,
+		    "the certificate of %s expires within %u day%s",
+		    report->name, risks->days_left + 1,
+		    risks->days_left == 0 ? "" : "s");
+	else if (risks->validity == TLS_INVALID)
+		expiry = findings_raise_on(findings,
+		    FINDING_CERTIFICATE_INVALID, report->name,
+		    "the certificate of %s has expired or is not valid yet: clients that verify it cannot log in",
+		    report->name);
+	findings_set_remedy(expiry,
+	    "gaussha tls renew --db %s --apply   # for a certificate of your own: gaussha tls install",
+	    database);
+	if (risks->plain_line != 0)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_TLS_OPTIONAL,
+			report->name,
+			"line %u of pg_hba.conf on %s admits clients without TLS that a hostssl rule names",
+			risks->plain_line, report->name),
+		    "gaussha hba list --db %s   # then remove that rule, or replace it with hostssl",
+		    database);
+}
+
 void
 service_findings_add(const struct database *database, struct moment now,
     struct findings *findings)
@@ -251,4 +300,14 @@ service_findings_add(const struct database *database, struct moment now,
 	find_wait(&database->peers, now, findings);
 	find_staying_primary(&database->peers, now, findings);
 	find_ports(&database->peers, now, findings);
+}
+
+void
+service_findings_add_tls(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	find_tls_off(database, now, findings);
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report->running)
+			find_risks(database->name, report, findings);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * service_findings.h - findings about writes that wait, and about ports that
- * other nodes cannot reach.
+ * service_findings.h - findings about writes that wait, ports that other nodes
+ * cannot reach, and TLS.
  */
 #ifndef KEEPER_FEATURES_STATUS_SERVICE_FINDINGS_H
 #define KEEPER_FEATURES_STATUS_SERVICE_FINDINGS_H
@@ -13,5 +13,10 @@ struct findings;
 
 void service_findings_add(const struct database *database, struct moment now,
     struct findings *findings);
+
+/* Reports connections that may be unencrypted, and certificates that expire. An
+ * unusable certificate is a defect: gauss/defect.h. */
+void service_findings_add_tls(const struct database *database,
+    struct moment now, struct findings *findings);
 
 #endif

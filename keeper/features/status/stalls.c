@@ -121,9 +121,3 @@ stalls_on_tick(struct keeper *keeper, int64_t interval_ms,
 		stalls->gap_ms = 0;
 	}
 }
-
-struct stall
-stalls_longest(const struct keeper *keeper)
-{
-	return keeper->stalls.longest;
-}

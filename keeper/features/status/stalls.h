@@ -28,7 +28,7 @@ struct stall {
 
 /* The state of stalls.c. */
 struct stalls {
-	struct stall longest;
+	struct stall longest; /* it is forgotten after 30 days */
 	unsigned nmembers;
 	/* The times of the last tick, the last change of the members, and the
 	 * last message; 0 if unknown. */
@@ -50,8 +50,5 @@ void stalls_on_message(struct keeper *keeper, struct moment now);
  * expected only while there is a database. */
 void stalls_on_tick(struct keeper *keeper, int64_t interval_ms,
     bool expects_messages, struct moment now, int64_t now_s);
-
-/* Returns the longest stall seen. A stall is forgotten after 30 days. */
-struct stall stalls_longest(const struct keeper *keeper);
 
 #endif

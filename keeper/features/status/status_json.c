@@ -8,6 +8,7 @@
 #include "keeper/core/promotion/decide_successor.h"
 #include "keeper/core/promotion/promotion_facts.h"
 #include "keeper/core/record/pause.h"
+#include "keeper/core/region/region_state.h"
 #include "keeper/database.h"
 #include "keeper/features/fencing/fencing_history.h"
 #include "keeper/features/handover/decide_forecast.h"
@@ -17,9 +18,7 @@
 #include "keeper/features/status/backup_findings.h"
 #include "keeper/features/status/diagnosis.h"
 #include "keeper/features/status/findings_json.h"
-#include "keeper/features/status/loss_status.h"
-#include "keeper/features/status/region_json.h"
-#include "keeper/features/status/silence_status.h"
+#include "keeper/features/status/outlook.h"
 #include "keeper/features/status/stalls.h"
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_list.h"
@@ -288,27 +287,6 @@ print_monitor(
 }
 
 static void
-print_forecast(struct json *json, const struct database *database,
-    const struct forecast_facts *facts, struct moment now)
-{
-	struct forecast_verdict verdict = decide_forecast(facts);
-	const struct peer *next = peers_get(&database->peers, verdict.node);
-	struct why why;
-	bool is_safe = diagnosis_forecast(database, facts, now, &why);
-
-	json_open(json, "outlook", '{');
-	json_flag(json, "safe", is_safe);
-	json_text(json, "node",
-	    verdict.node == 0 ? ""
-			      : peers_name(&database->peers, verdict.node));
-	json_text(json, "sentence", why.text);
-	if (next != NULL && next->replay.delay_ms != REPLAY_UNKNOWN_MS)
-		json_number(json, "replay_ms", next->replay.delay_ms);
-	json_number(json, "takeover_ms", decide_forecast_ms(facts, &verdict));
-	json_close(json, '}');
-}
-
-static void
 print_passed_over(struct json *json, const struct passed_over *passed)
 {
 	struct why why;
@@ -457,6 +435,78 @@ print_service(struct json *json, const struct peers *peers,
 	json_close(json, '}');
 }
 
+static void
+print_other_region(
+    struct json *json, const struct region_state *state, bool is_reporting)
+{
+	static const char *const filters[] = { [ACCESS_PROOF_UNKNOWN] =
+						   "unknown",
+		[ACCESS_PROOF_WEAK] = "weak",
+		[ACCESS_PROOF_FULL] = "owner" };
+	const struct region_notice *other = &state->other;
+
+	json_open(json, "other", '{');
+	json_text(json, "name",
+	    state->side < 0 ? "" : state->regions.sides[1 - state->side].name);
+	if (is_reporting) {
+		json_text(
+		    json, "stance", region_stance_text(other->region.stance));
+		json_number(json, "turn", (int64_t)other->region.turn);
+		json_text(json, "head", other->head);
+		json_flag(json, "paused", other->is_paused);
+		json_text(json, "filter", filters[other->filter]);
+		json_number(json, "nodes", other->nnodes);
+		json_number(json, "streaming", other->nstreaming);
+	}
+	json_close(json, '}');
+}
+
+static void
+print_lag(struct json *json, const struct region_lag *lag, struct moment now)
+{
+	if (region_lag_ms(lag, now) >= 0)
+		json_number(json, "lag_ms", region_lag_ms(lag, now));
+	if (region_lag_bytes(lag) < 0)
+		return;
+	json_number(json, "lag_bytes", region_lag_bytes(lag));
+	json_number(
+	    json, "primary_seen_ms", moment_between_ms(lag->seen_at, now));
+}
+
+/* Adds the state of the two regions, if the parameter "regions" is set. */
+static void
+print_region(struct json *json, const struct database *database,
+    const struct findings *findings, struct moment now)
+{
+	const struct region_state *state = &database->region;
+	const struct report *head;
+	struct region_facts facts;
+
+	if (!region_state_is_on(database))
+		return;
+	head = region_state_head(database, now);
+	facts = region_state_facts(database, now);
+	json_open(json, "region", '{');
+	json_text(json, "name",
+	    state->side < 0 ? "" : state->regions.sides[state->side].name);
+	json_text(json, "stance", region_stance_text(facts.own.stance));
+	json_number(json, "turn", (int64_t)facts.own.turn);
+	json_flag(json, "leads", facts.own.stance == REGION_LEADS);
+	json_flag(json, "confirmed", facts.is_confirmed);
+	json_flag(json, "leaving", region_state_is_leaving(database, now));
+	json_text(json, "head", head == NULL ? "" : head->name);
+	json_number(json, "nodes",
+	    state->side < 0 ? 0 : state->regions.sides[state->side].nhosts);
+	json_number(
+	    json, "streaming", region_state_count_streaming(database, now));
+	json_flag(json, "signed", region_trust_is_required(database, now));
+	json_flag(json, "other_answers", facts.is_reporting);
+	print_other_region(json, state, facts.is_reporting);
+	print_lag(json, &state->lag, now);
+	findings_json_print_warnings(json, findings, IN_REGION);
+	json_close(json, '}');
+}
+
 static enum severity
 weight_of(const struct finding *finding)
 {
@@ -500,11 +550,9 @@ print_database(struct json *json, const struct database *database,
 	print_machines(json, database);
 	print_switchover(json, database, now);
 	print_last_promotion(json, database);
-	print_forecast(json, database, &forecast, now);
-	silence_status_print(json, database, now);
+	outlook_print(json, database, &forecast, now);
 	findings_json_print(json, &findings);
 	findings_json_print_remarks(json, &findings);
-	loss_status_print(json, database, &forecast, now);
 	print_monitor(json, database, now);
 	print_virtual_ips(json, database);
 	print_metadatabase(json, database);
@@ -514,7 +562,7 @@ print_database(struct json *json, const struct database *database,
 	findings_json_print_warnings(json, &findings, IN_CONTENT);
 	json_close(json, '}');
 	print_service(json, &database->peers, &findings, now);
-	region_json_print(json, database, &findings, now);
+	print_region(json, database, &findings, now);
 	print_nodes(json, database, &forecast, now);
 	json_close(json, '}');
 }
@@ -551,8 +599,8 @@ print_status(struct keeper *keeper, const char *database,
 	json_number(&json, "tolerance_s", connection_tolerance_s(keeper));
 	qdevice_state_why_foreign(keeper, now, &why);
 	json_text(&json, "foreign_answer", why.text);
-	json_number(&json, "longest_stall_ms", stalls_longest(keeper).ms);
-	json_number(&json, "longest_stall_when", stalls_longest(keeper).when_s);
+	json_number(&json, "longest_stall_ms", keeper->stalls.longest.ms);
+	json_number(&json, "longest_stall_when", keeper->stalls.longest.when_s);
 	json_open(&json, "databases", '[');
 	for (unsigned i = 0; (one = databases_at(keeper, i)) != NULL; i++)
 		if (is_selected(database, one))
@@ -590,7 +638,7 @@ print_promotion(struct json *json, const struct promotion_entry *entry)
 	json_text(json, "cause", entry->cause);
 	report_code_print_position(json, "lsn", entry->lsn);
 	json_number(json, "duration_ms", entry->duration_ms);
-	loss_status_print_entry(json, entry);
+	outlook_print_loss(json, entry);
 	print_passed_over(json, &entry->details.passed_over);
 	json_close(json, '}');
 }
@@ -648,9 +696,9 @@ status_json_print_history(
 	}
 	json_close(&json, ']');
 	json_open(&json, "fencings", '[');
-	for (unsigned i = 0; i < fencing_history_fencings(keeper)->n; i++)
+	for (unsigned i = 0; i < keeper->fencing_history.fencings.n; i++)
 		print_fencing(
-		    &json, &fencing_history_fencings(keeper)->entries[i]);
+		    &json, &keeper->fencing_history.fencings.entries[i]);
 	json_close(&json, ']');
 	json_close(&json, '}');
 	return finish_json(&json);

@@ -3,7 +3,7 @@
  * status_json.h - the keeper's knowledge as JSON, for `gaussha status` and for
  * programs.
  *
- * { "node": 1, "version": "0.1.0", "tolerance_s": 2, "foreign_answer": "",
+ * { "node": 1, "version": "0.8.0", "tolerance_s": 2, "foreign_answer": "",
  *   "databases": [ { "name": "db", "view": { ... }, "record": { ... },
  *     "promotion": { ... }, "watchdog": { ... }, "rule": { ... },
  *     "outlook": { ... }, "remarks": [ ... ], "nodes": [ { ... } ] } ] }

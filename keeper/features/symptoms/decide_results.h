@@ -3,7 +3,7 @@
  * decide_results.h - does the cluster deliver its results: a primary, logins,
  * fast commits, an archive, and standbys that stream?
  *
- * Only the absence of a result is judged, whatever the cause. result_findings.h
+ * Only the absence of a result is judged, whatever the cause. result_watch.h
  * looks for the cause afterwards. Every keeper judges all nodes from their
  * reports, and no action depends on the verdicts.
  */

@@ -79,15 +79,6 @@ on_examined(void *context)
 		database_report(database, watch->ended_at);
 }
 
-static bool
-is_wanted_as_source(const struct database *database, struct moment now)
-{
-	PEERS_EACH_REPORTING (report, &database->peers, now)
-		if (report->wanted_source == database->self)
-			return true;
-	return false;
-}
-
 static int64_t
 pause_ms(const struct file_watch *watch, bool is_wanted)
 {
@@ -105,7 +96,8 @@ file_watch_tick(struct database *database, struct moment now)
 {
 	const struct keeper_io *io = database->keeper->io;
 	struct file_watch *watch = &database->file_watch;
-	bool is_wanted = is_wanted_as_source(database, now);
+	bool is_wanted = PEERS_ANY(report, &database->peers, now,
+	    report->wanted_source == database->self);
 
 	if (!database->observer.has_worker || !database->own.running ||
 	    database->own.building) {
@@ -113,15 +105,12 @@ file_watch_tick(struct database *database, struct moment now)
 		return;
 	}
 	if (background_task_is_under_way(&watch->examiner) ||
-	    moment_is_recent(watch->ended_at, pause_ms(watch, is_wanted), now))
-		return;
-	watch->page =
-	    io->background_task_share(watch->page, sizeof(*watch->page));
-	if (watch->page == NULL)
+	    moment_is_recent(
+		watch->ended_at, pause_ms(watch, is_wanted), now) ||
+	    !KEEPER_IO_SHARE(io, watch->page))
 		return;
 	watch->is_wanted = is_wanted;
 	watch->begun_at = now;
-	watch->examiner.may_be_left = true;
 	io->background_task_begin(&watch->examiner, examine_in_child, database,
 	    on_examined, database);
 }

@@ -14,6 +14,8 @@
 #include "lib/moment.h"
 
 struct database;
+struct peers;
+struct report;
 
 struct own_defect {
 	struct defect defect;
@@ -37,5 +39,13 @@ void own_defect_read(struct database *database, struct moment now);
 
 /* Call this at each tick. */
 void own_defect_tick(struct database *database, struct moment now);
+
+/*
+ * If the other servers could not follow this standby after its promotion, sets
+ * *defect to DEFECT_LIMITS, unless *defect already has a kind that harms
+ * clients.
+ */
+void decide_limits(
+    const struct report *own, const struct peers *peers, struct defect *defect);
 
 #endif

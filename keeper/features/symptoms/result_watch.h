@@ -15,6 +15,7 @@
 #include "lib/moment.h"
 
 struct database;
+struct findings;
 
 struct result_watch {
 	struct results results;
@@ -34,5 +35,15 @@ void result_watch_tick(struct database *database, struct moment now);
 
 void result_watch_report(
     const struct database *database, struct symptoms *ret_symptoms);
+
+/* Adds a finding for each result that is overdue, with its cause if the reports
+ * show one, and otherwise with a line of the server's log. */
+void result_findings_add(const struct database *database, struct moment now,
+    struct findings *findings);
+
+/* True if the reporting node's defect is already named as the cause in a
+ * finding about its missing stream. */
+bool result_findings_have_defect(
+    const struct database *database, const struct report *report);
 
 #endif

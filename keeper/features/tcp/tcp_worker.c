@@ -2,6 +2,7 @@
 #include "keeper/features/tcp/tcp_worker.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <ifaddrs.h>
 #include <poll.h>
 #include <stdlib.h>
@@ -12,12 +13,15 @@
 #include "cpg/partition.h"
 #include "keeper/core/lease/addresses.h"
 #include "keeper/features/tcp/tcp_transfer.h"
+#include "keeper/keeper.h"
+#include "lib/log.h"
 #include "lib/own_files.h"
 #include "lib/privilege.h"
 #include "lib/sock_diag.h"
 #include "lib/worker.h"
 #include "protocol/part_code.h"
 
+/* The code up to tcp_worker_serve() runs in the worker. */
 #define GROUP "gaussha-tcp"
 /* Interval of the scans for connections. All nodes must know of a new
  * connection within 2 s, and the remaining time is for sending the list. */
@@ -74,7 +78,7 @@ struct tcp_worker {
  * worker's warning if that fails or the list is incomplete.
  */
 static void
-store_list(struct tcp_worker *worker, const struct tcp_list *list,
+save_list(struct tcp_worker *worker, const struct tcp_list *list,
     const struct tcp_transfer *packet)
 {
 	int error = tcp_list_save(&list->address, packet->bytes, packet->size);
@@ -233,7 +237,7 @@ begin_transfer(struct tcp_worker *worker)
 	outgoing->ndone = 0;
 	outgoing->size = (uint32_t)tcp_list_put(
 	    outgoing->bytes, sizeof(outgoing->bytes), &next->list);
-	store_list(worker, &next->list, outgoing);
+	save_list(worker, &next->list, outgoing);
 }
 
 /* Sends a piece only after the last one was delivered, so that Corosync never
@@ -277,12 +281,6 @@ on_members(void *context, const uint32_t *nodes, unsigned n)
 		worker->held[i]->is_unsent = true;
 }
 
-static void
-on_ring(void *context, struct ring ring)
-{
-	(void)context, (void)ring;
-}
-
 /* Stores a list of connections from another node. A node that had the address
  * before and was paused may send an outdated list. So if this node has the
  * address, it sends its own list again after its next scan. */
@@ -294,7 +292,7 @@ on_list(struct tcp_worker *worker, const struct tcp_transfer *packet)
 
 	if (!tcp_list_get(packet->bytes, packet->size, list))
 		return;
-	store_list(worker, list, packet);
+	save_list(worker, list, packet);
 	held = find_held(worker, &list->address);
 	if (held != NULL)
 		held->sent_at = MOMENT_UNSET;
@@ -356,12 +354,13 @@ serve_group(struct tcp_worker *worker, int fd)
 	} while (exchange_lists(worker, fd, moment_after(now, SCAN_MS)));
 }
 
-void
+/* The worker. After each scan, sends a struct why to fd: a warning, or "".
+ * Returns when Corosync or the keeper has ended. */
+static void
 tcp_worker_serve(int fd)
 {
 	static const struct group_listener listener = {
 		.members = on_members,
-		.ring = on_ring,
 		.message = on_piece,
 	};
 	static struct tcp_worker *worker;
@@ -379,4 +378,57 @@ tcp_worker_serve(int fd)
 	worker->group = group_open(GROUP, &listener, worker, &why);
 	if (worker->group != NULL)
 		serve_group(worker, fd);
+}
+
+/* The code below runs in the keeper. */
+
+#define RESTART_MS 1000
+/* A worker that has sent nothing for this long is replaced, because Corosync
+ * would queue messages for it without end. */
+#define SILENT_MS 15000
+
+void
+tcp_sharing_stop(struct keeper *keeper)
+{
+	struct tcp_sharing *sharing = &keeper->tcp_sharing;
+
+	if (sharing->is_running)
+		keeper->io->worker_stop(&sharing->fd, &sharing->pid);
+	sharing->is_running = false;
+}
+
+/* Returns false if the worker has ended. */
+static bool
+receive_warning(struct keeper *keeper, struct moment now)
+{
+	struct tcp_sharing *sharing = &keeper->tcp_sharing;
+	struct why warning;
+	ssize_t n = keeper->io->recv(
+	    sharing->fd, &warning, sizeof(warning), MSG_DONTWAIT);
+
+	if (n != (ssize_t)sizeof(warning))
+		return n < 0 && (errno == EAGAIN || errno == EINTR);
+	UNTRUSTED_END_TEXT(warning.text);
+	if (warning.text[0] != '\0' && sharing->warning.text[0] == '\0')
+		log_warning("%s", warning.text);
+	sharing->warning = warning;
+	sharing->alive_at = now;
+	return true;
+}
+
+void
+tcp_sharing_tick(struct keeper *keeper, struct moment now)
+{
+	struct tcp_sharing *sharing = &keeper->tcp_sharing;
+
+	if (sharing->is_running &&
+	    (!receive_warning(keeper, now) ||
+		moment_is_due(sharing->alive_at, SILENT_MS, now)))
+		tcp_sharing_stop(keeper);
+	if (sharing->is_running || !keeper->connection.is_there ||
+	    moment_is_recent(sharing->alive_at, RESTART_MS, now))
+		return;
+	sharing->alive_at = now;
+	sharing->is_running = keeper->io->worker_start("gausshad-tcp",
+	    tcp_worker_serve, &sharing->fd, &sharing->pid, NULL);
 }

@@ -92,6 +92,17 @@ const struct report *peers_after(
 	for (const struct report *(each) = peers_after(peers, 0, now);         \
 	     (each) != NULL; (each) = peers_after(peers, (each)->node, now))
 
+/* Counts the current reports, named `each`, for which the condition holds. */
+#define PEERS_COUNT(each, peers, now, condition)                               \
+	__extension__({                                                        \
+		unsigned n##each = 0;                                          \
+		PEERS_EACH_REPORTING (each, peers, now)                        \
+			n##each += (condition);                                \
+		n##each;                                                       \
+	})
+#define PEERS_ANY(each, peers, now, condition)                                 \
+	(PEERS_COUNT(each, peers, now, condition) > 0)
+
 /* Returns true if every member has a current report. */
 bool peers_all_reporting(const struct peers *peers, struct moment now);
 

@@ -137,13 +137,13 @@ a_task_runs_once_in_a_child_if_the_loop_is_full(void)
 static void
 without_a_loop_a_task_runs_once_or_is_left(void)
 {
-	struct background_task task = { .may_be_left = true };
+	struct background_task task = { 0 };
 
 	runs = background_task_share(NULL, sizeof(*runs));
 	background_task_begin(&task, count_run, NULL, NULL, NULL);
 	CHECK(!task.is_done);
 	CHECK_EQ(runs->count, 0);
-	task.may_be_left = false;
+	task.is_necessary = true;
 	background_task_begin(&task, count_run, NULL, NULL, NULL);
 	CHECK(task.is_done && !background_task_is_under_way(&task));
 	CHECK_EQ(runs->count, 1);

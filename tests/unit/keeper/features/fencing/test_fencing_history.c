@@ -53,52 +53,47 @@ a_failed_write_is_repeated_after_a_pause_until_it_succeeds(void)
 	CHECK_EQ(nwrites, 3);
 }
 
+static struct fencing_poll polling;
+
+static bool
+is_due(int64_t lost_ms, int64_t read_ms, bool is_awaited, bool is_promoting)
+{
+	const struct moment at = { 1000000 };
+
+	polling.lost = moment_after(at, -lost_ms);
+	polling.read = moment_after(at, -read_ms);
+	return decide_fencing_poll(&polling, is_awaited, is_promoting, at);
+}
+
 static void
 the_first_member_reads_soon_after_a_loss_and_now_and_then(void)
 {
-	struct fencing_poll_facts facts = {
-		.is_first = true, .lost_ms = 10000, .read_ms = 3000
-	};
-
-	CHECK(fencing_poll_is_due(&facts));
-	facts.read_ms = 2999;
-	CHECK(!fencing_poll_is_due(&facts));
-	facts.is_awaited = true;
-	CHECK(fencing_poll_is_due(&facts));
-	facts.read_ms = 499;
-	CHECK(!fencing_poll_is_due(&facts));
-	facts = (struct fencing_poll_facts){
-		.is_first = true,
-		.is_awaited = true,
-		.lost_ms = 60000,
-		.read_ms = 59999,
-	};
-	CHECK(!fencing_poll_is_due(&facts));
-	facts.read_ms = 60000;
-	CHECK(fencing_poll_is_due(&facts));
-	facts.is_first = false;
-	CHECK(!fencing_poll_is_due(&facts));
+	polling = (struct fencing_poll){ .is_first = true };
+	CHECK(is_due(10000, 3000, false, false));
+	CHECK(!is_due(10000, 2999, false, false));
+	CHECK(is_due(10000, 2999, true, false));
+	CHECK(!is_due(10000, 499, true, false));
+	CHECK(!is_due(60000, 59999, true, false));
+	CHECK(is_due(60000, 60000, true, false));
+	polling.is_first = false;
+	CHECK(!is_due(60000, 60000, true, false));
 }
 
 static void
 a_promoting_node_reads_until_a_fencing_is_known(void)
 {
-	struct fencing_poll_facts facts = {
-		.is_promoting = true, .lost_ms = 59999, .read_ms = 150
-	};
-
-	CHECK(fencing_poll_is_due(&facts));
-	facts.read_ms = 149;
-	CHECK(!fencing_poll_is_due(&facts));
-	facts.read_ms = 60000;
-	facts.npromoting = 8;
-	CHECK(!fencing_poll_is_due(&facts));
-	facts.npromoting = 7;
-	facts.is_known = true;
-	CHECK(!fencing_poll_is_due(&facts));
-	facts.is_known = false;
-	facts.lost_ms = 60000;
-	CHECK(!fencing_poll_is_due(&facts));
+	polling = (struct fencing_poll){ .lost_s = 100 };
+	CHECK(is_due(59999, 150, false, true));
+	CHECK(!is_due(59999, 149, false, true));
+	polling.npromoting = 8;
+	CHECK(!is_due(59999, 60000, false, true));
+	polling.npromoting = 7;
+	polling.last.n = 1;
+	polling.last.events[0].when_s = 100;
+	CHECK(!is_due(59999, 60000, false, true));
+	polling.last.events[0].when_s = 99;
+	CHECK(is_due(59999, 60000, false, true));
+	CHECK(!is_due(60000, 60000, false, true));
 }
 
 CHECK_CASES(a_failed_write_is_repeated_after_a_pause_until_it_succeeds,

@@ -66,11 +66,11 @@ a_gap_counts_unless_the_members_change(void)
 	stalls_on_group(&keeper, 2, now);
 	run_for(2000, false);
 	run_for(2000, true);
-	CHECK_EQ(stalls_longest(&keeper).ms, 0);
+	CHECK_EQ(keeper.stalls.longest.ms, 0);
 	run_for(3000, false);
 	stalls_on_group(&keeper, 2, now);
 	run_for(2000, true);
-	CHECK_EQ(stalls_longest(&keeper).ms, 3250);
+	CHECK_EQ(keeper.stalls.longest.ms, 3250);
 }
 
 static void
@@ -79,11 +79,11 @@ a_late_tick_is_stored_for_a_month(void)
 	now.ms += 7000;
 	run_for(250, false);
 	stalls_start(&keeper);
-	CHECK_EQ(stalls_longest(&keeper).ms, 7000);
-	CHECK_EQ(stalls_longest(&keeper).when_s, now_s);
+	CHECK_EQ(keeper.stalls.longest.ms, 7000);
+	CHECK_EQ(keeper.stalls.longest.when_s, now_s);
 	now_s += (int64_t)31 * 86400;
 	run_for(250, false);
-	CHECK_EQ(stalls_longest(&keeper).ms, 0);
+	CHECK_EQ(keeper.stalls.longest.ms, 0);
 }
 
 CHECK_CASES_WITH(set_up, tear_down, a_gap_counts_unless_the_members_change,

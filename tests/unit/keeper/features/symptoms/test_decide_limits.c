@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/features/symptoms/decide_limits.h"
 
+#include "keeper/features/symptoms/own_defect.h"
 #include "keeper/services/group/peers.h"
 #include "tests/unit/check.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "keeper/dispatch/all_databases.h"
-#include "keeper/features/symptoms/result_findings.h"
+#include "keeper/features/symptoms/result_watch.h"
 #include "protocol/findings.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
