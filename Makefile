@@ -192,9 +192,6 @@ install: all
 	$(call put,755,$(AGENTS:%=$(BUILD)/%),$(OCFDIR)/gaussha)
 	$(call put,755,$(addprefix $(BUILD)/,$(DAEMONS) $(FENCES)),$(SBINDIR))
 	$(call put,755,$(HELPERS:%=$(BUILD)/%) $(SCRIPTS),$(LIBEXECDIR)/gaussha)
-	@# A keeper of 0.7.0 or earlier that runs during an upgrade starts them by these names.
-	$(Q)install -p -m 755 $(BUILD)/gausshad-sql $(DESTDIR)$(LIBEXECDIR)/gaussha/gausshad-hand
-	$(Q)install -p -m 755 $(BUILD)/gausshad-export $(DESTDIR)$(LIBEXECDIR)/gaussha/gausshad-courier
 	$(call put,755,$(COMMANDS:%=$(BUILD)/%),$(BINDIR))
 	$(call put,644,$(CATALOG),$(LOCALEDIR)/zh_CN/LC_MESSAGES)
 	$(call put,644,$(COMMANDS:%=packaging/completion/%),$(COMPDIR))

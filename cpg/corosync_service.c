@@ -51,7 +51,7 @@ static void
 explain(const struct corosync_service *service, int error, struct why *why)
 {
 	if (error == ECONNREFUSED)
-		why_set(why, COROSYNC_STOPPED);
+		(void)why_fail_as(why, WHY_STOPPED, COROSYNC_STOPPED);
 	else if (error == EAGAIN)
 		why_set(why,
 		    "no connection to corosync: the process that has the name "
@@ -107,11 +107,11 @@ corosync_check_or_busy(cs_error_t error, const char *what, struct why *why)
 
 void
 corosync_log_absence(
-    struct absence_log *absence, const char *reason, struct moment now)
+    struct absence_log *absence, const struct why *reason, struct moment now)
 {
 	if (absence->last.text[0] != '\0' &&
-	    (strcmp(reason, absence->last.text) == 0 ||
-		strcmp(reason, COROSYNC_STOPPED) == 0))
+	    (strcmp(reason->text, absence->last.text) == 0 ||
+		why_code(reason) == WHY_STOPPED))
 		return;
 	if (moment_between_ms(absence->begun, now) >= MINUTE_MS) {
 		absence->begun = now;
@@ -120,8 +120,8 @@ corosync_log_absence(
 	if (absence->nlines == LINES_MAX)
 		return;
 	absence->nlines++;
-	log_warning("%s; it is tried again until corosync runs", reason);
-	why_set(&absence->last, "%s", reason);
+	log_warning("%s; it is tried again until corosync runs", reason->text);
+	absence->last = *reason;
 }
 
 #define PAUSE_MS           60000

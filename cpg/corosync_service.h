@@ -65,7 +65,7 @@ struct absence_log {
 };
 
 void corosync_log_absence(
-    struct absence_log *absence, const char *reason, struct moment now);
+    struct absence_log *absence, const struct why *reason, struct moment now);
 
 /*
  * Logs packets that cannot be used, at most once a minute for each sender and

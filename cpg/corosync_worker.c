@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <poll.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/uio.h>
@@ -337,7 +336,9 @@ check_event(struct corosync_worker_event *event, void *bytes, size_t nbytes)
 	untrusted_read_flag(&event->verdict.quorate);
 	untrusted_read_flag(&tally->has_device);
 	untrusted_read_flag(&tally->is_gateway);
-	UNTRUSTED_END_TEXT(event->why.text);
+	/* This also terminates the sentence. */
+	why_set_code(&event->why,
+	    why_code(&event->why) == WHY_STOPPED ? WHY_STOPPED : WHY_GENERIC);
 	return event->kind != COROSYNC_WORKER_NODES ||
 	       check_nodes(bytes, nbytes);
 }

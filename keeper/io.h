@@ -33,7 +33,7 @@
 #include "keeper/features/access/access_facts.h"
 #include "keeper/features/access/access_persistence.h"
 #include "keeper/features/cib/snapshot.h"
-#include "keeper/features/pacemaker/pacemaker_worker.h"
+#include "keeper/features/pacemaker/pacemaker_messages.h"
 #include "keeper/features/replication/port_watch.h"
 #include "keeper/services/sql/db_worker.h"
 #include "keeper/services/sql/worker_exec.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "links/strangers.h"
 
-#include <arpa/inet.h>
 #include <string.h>
 
 #include "lib/text.h"

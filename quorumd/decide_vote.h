@@ -48,8 +48,6 @@
 
 #include "quorumd/vote.h"
 
-struct why;
-
 /*
  * If this process is paused for longer than this, its observations of the
  * missing nodes no longer count.

@@ -2,7 +2,6 @@
 #include "quorumd/device.h"
 
 #include <signal.h>
-#include <stdlib.h>
 #include <sys/prctl.h>
 
 #include <corosync/votequorum.h>

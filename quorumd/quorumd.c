@@ -374,10 +374,10 @@ on_packets(struct quorumd *quorumd)
 /* The functions below handle the device worker's events from Corosync. */
 
 static void
-lose_corosync(struct quorumd *quorumd, const char *sentence, struct moment now)
+lose_corosync(struct quorumd *quorumd, const struct why *why, struct moment now)
 {
 	quorumd->is_waiting = false;
-	corosync_log_absence(&quorumd->absence, sentence, now);
+	corosync_log_absence(&quorumd->absence, why, now);
 	if (!quorumd->facts.has_corosync)
 		return;
 	quorumd->facts.has_corosync = false;
@@ -464,7 +464,7 @@ handle_event(struct quorumd *quorumd, const struct device_worker_event *event,
 	quorumd->is_joining = event->kind == DEVICE_WORKER_JOINS;
 	switch (event->kind) {
 	case DEVICE_WORKER_ABSENT:
-		lose_corosync(quorumd, event->why.text, now);
+		lose_corosync(quorumd, &event->why, now);
 		return;
 	case DEVICE_WORKER_CONFIG:
 		if (!quorumd->facts.has_corosync)
@@ -532,10 +532,10 @@ begin_device_worker(struct quorumd *quorumd, struct moment now)
  */
 static void
 lose_device_worker(
-    struct quorumd *quorumd, const char *sentence, struct moment now)
+    struct quorumd *quorumd, const struct why *why, struct moment now)
 {
 	worker_starter_leave(&quorumd->device_fd);
-	lose_corosync(quorumd, sentence, now);
+	lose_corosync(quorumd, why, now);
 }
 
 static void
@@ -550,7 +550,8 @@ device_worker_ready(void *context)
 		handle_event(quorumd, &event, moment_now());
 	if (what == WORKER_GONE)
 		lose_device_worker(quorumd,
-		    "the connection to corosync has ended", moment_now());
+		    &(struct why){ "the connection to corosync has ended" },
+		    moment_now());
 }
 
 /* The functions below handle the worker that queries the keeper. */
@@ -594,7 +595,8 @@ watch_workers(struct quorumd *quorumd, struct moment now)
 		begin_device_worker(quorumd, now);
 	else if (!quorumd->is_joining && moment_between_ms(quorumd->beat, now) >
 					     facts_hung_ms(&quorumd->facts))
-		lose_device_worker(quorumd, "corosync does not answer", now);
+		lose_device_worker(
+		    quorumd, &(struct why){ "corosync does not answer" }, now);
 	if (quorumd->casting.is_asking &&
 	    moment_between_ms(quorumd->casting.asked, now) > INQUIRY_MS)
 		restart_keeper_worker(quorumd, now);

@@ -192,7 +192,7 @@ report_verdict(struct keeper *keeper)
 }
 
 static void
-mark_broken(struct keeper *keeper, const char *why)
+mark_broken(struct keeper *keeper, const struct why *why)
 {
 	corosync_log_absence(
 	    &keeper->connection.absence, why, keeper_now(keeper));
@@ -218,7 +218,7 @@ handle_event(struct keeper *keeper, const struct corosync_worker_event *event,
 
 	switch (event->kind) {
 	case COROSYNC_WORKER_ABSENT:
-		mark_broken(keeper, event->why.text);
+		mark_broken(keeper, &event->why);
 		break;
 	case COROSYNC_WORKER_JOINED:
 		on_joined(keeper, event->node);
@@ -271,8 +271,9 @@ worker_ready(void *context)
 		handle_event(keeper, &event, bytes, nbytes);
 	}
 	if (result == WORKER_GONE)
-		mark_broken(
-		    keeper, "the process that talks to corosync has ended");
+		mark_broken(keeper,
+		    &(struct why){
+			"the process that talks to corosync has ended" });
 	if (connection->is_broken)
 		close_all(keeper, connection->is_leaving ? connection->leave_ms
 							 : CONNECTION_RETRY_MS);
@@ -296,13 +297,15 @@ check_silence(void *context)
 	limit_ms =
 	    tolerance_silence_ms(connection_tolerance_s(keeper), SILENT_MS);
 	if (silent_ms >= (connection->is_there ? limit_ms : JOIN_MS)) {
-		mark_broken(keeper, "corosync does not answer");
+		mark_broken(
+		    keeper, &(struct why){ "corosync does not answer" });
 		close_all(keeper, CONNECTION_RETRY_MS);
 		return;
 	}
 	if (silent_ms >= limit_ms)
 		corosync_log_absence(&connection->absence,
-		    "corosync does not answer", keeper_now(keeper));
+		    &(struct why){ "corosync does not answer" },
+		    keeper_now(keeper));
 	keeper->io->loop_set(
 	    &connection->check_silence, CHECK_MS, check_silence, keeper);
 }
@@ -324,7 +327,7 @@ open_all(void *context)
 	if (!io->corosync_worker_start(
 		&connection->worker, CONNECTION_GROUP, &why) ||
 	    !io->loop_watch(connection->worker.fd, worker_ready, keeper)) {
-		mark_broken(keeper, why.text);
+		mark_broken(keeper, &why);
 		close_all(keeper, CONNECTION_RETRY_MS);
 		return;
 	}

@@ -103,7 +103,7 @@ add_more(const struct database *database, struct report *report)
 {
 	const struct observer *observer = &database->observer;
 
-	report->has_more = peers_accept_more(&database->peers);
+	report->has_more = true;
 	report->preferences = database->registration.preferences;
 	report->task = database->standby_task.kind;
 	report->survey = observer->survey;

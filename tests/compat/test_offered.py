@@ -17,6 +17,8 @@ pytestmark = pytest.mark.quick
 HERE = os.path.dirname(os.path.realpath(__file__))
 # The findings that only openGauss 2.x could have.
 WITHDRAWN = ("property gaussha-accepted-copy_without_password", "property gaussha-accepted-remote_read")
+# The names under which keepers before 0.8.0 started their workers.
+WITHDRAWN += tuple(f"file -rwxr-xr-x root/root /usr/libexec/gaussha/gausshad-{name}" for name in ("hand", "courier"))
 # Defaults that were changed on purpose, with a step in CHANGELOG.md.
 CHANGED = {"local_access default=all ": "local_access default=owner ",
            "replication_access default= ": "replication_access default=nodes "}

@@ -7,7 +7,6 @@
 
 #include "gauss/settings/regions.h"
 #include "keeper/core/record/region.h"
-#include "keeper/features/access/close_order.h"
 #include "keeper/features/access/peer_host.h"
 #include "keeper/services/group/peers.h"
 #include "keeper/services/store/store.h"

@@ -21,9 +21,6 @@
 #include "links/config.h"
 #include "protocol/request.h"
 
-struct access_facts;
-struct access_needs;
-struct access_regions;
 struct config;
 
 #define ACCESS_FACTS_FILE "local-access"

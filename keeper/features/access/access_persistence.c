@@ -20,7 +20,6 @@
 #include "keeper/features/access/access_rules.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
-#include "lib/nlmsg.h"
 #include "lib/why.h"
 #include "links/ring_filter.h"
 

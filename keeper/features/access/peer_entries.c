@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/access/peer_entries.h"
 
-#include <arpa/inet.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "gauss/settings/readdress.h"
 #include "keeper/core/promotion/activity.h"
-#include "keeper/core/region/region_state.h"
 #include "keeper/database.h"
 #include "keeper/features/access/peer_host.h"
 #include "keeper/features/access/settings_exchange.h"

@@ -2,7 +2,6 @@
 #include "keeper/features/history/metadatabase_export.h"
 
 #include <errno.h>
-#include <signal.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -132,7 +131,7 @@ metadatabase_export_warn_of_dropped(struct database *database)
 static void
 become_exporter(int socket_fd)
 {
-	worker_exec_become(EXPORT_PROGRAM, "gausshad-courier", socket_fd);
+	worker_exec_become(EXPORT_PROGRAM, socket_fd);
 }
 
 static void

@@ -20,7 +20,6 @@
 #include "lib/why.h"
 
 struct database;
-struct promotion_entry;
 
 /*
  * decide_export() says whether it is time to export events.

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/pacemaker/decide_score.h"
 
-#include "gauss/survey.h"
 #include "keeper/core/promotion/decide_successor.h"
 #include "keeper/core/promotion/decide_takeover.h"
 

@@ -23,8 +23,6 @@
 #include "keeper/services/group/reach.h"
 #include "lib/why.h"
 
-struct survey;
-
 enum score {
 	/* Never promoted. Pacemaker gets -INFINITY, because a location
 	 * constraint could promote a node without a score. */

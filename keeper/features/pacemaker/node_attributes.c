@@ -17,7 +17,7 @@
 #include "keeper/features/cib/snapshot.h"
 #include "keeper/features/handover/restart_in_place.h"
 #include "keeper/features/pacemaker/decide_score.h"
-#include "keeper/features/pacemaker/pacemaker_worker.h"
+#include "keeper/features/pacemaker/pacemaker_messages.h"
 #include "keeper/features/pacemaker/score_facts.h"
 #include "keeper/features/symptoms/own_defect.h"
 #include "keeper/keeper.h"

@@ -10,13 +10,11 @@
 #include "keeper/core/promotion/promotion_status.h"
 #include "keeper/core/promotion/switchover.h"
 #include "keeper/database.h"
-#include "keeper/features/handover/commit_watch.h"
 #include "keeper/features/handover/double_primary.h"
 #include "keeper/features/handover/incumbent.h"
 #include "keeper/features/handover/restart_in_place.h"
 #include "keeper/features/pacemaker/decide_score.h"
 #include "keeper/features/region/region_run.h"
-#include "keeper/services/group/reach.h"
 
 /* For this long after the loss of a primary, the scores are not changed. That
  * gives each keeper time to observe its standby's last position. */

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "gauss/decide_overwrite.h"
-#include "keeper/core/promotion/promotion_facts.h"
 #include "keeper/core/region/region_state.h"
 #include "keeper/core/sync/syncrep.h"
 #include "keeper/database.h"

@@ -2,7 +2,6 @@
 #include "keeper/features/status/service_findings.h"
 
 #include "keeper/database.h"
-#include "keeper/features/replication/port_watch.h"
 #include "keeper/services/group/peers.h"
 #include "keeper/services/group/port_results.h"
 #include "keeper/services/group/report.h"

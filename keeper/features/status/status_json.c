@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "keeper/core/promotion/decide_successor.h"
-#include "keeper/core/promotion/promotion_facts.h"
 #include "keeper/core/record/pause.h"
 #include "keeper/core/region/region_state.h"
 #include "keeper/database.h"

@@ -2,7 +2,6 @@
 #include "keeper/services/database/database_send.h"
 
 #include "keeper/keeper.h"
-#include "keeper/services/store/history_code.h"
 
 bool
 database_send_call(struct database *database, enum message_code_kind kind,
@@ -20,12 +19,9 @@ database_send_promotion(
     struct database *database, const struct promotion_entry *entry)
 {
 	unsigned char buf[1024];
-	struct promotion_entry sent = *entry;
 	size_t n;
 
-	if (!peers_accept_more(&database->peers))
-		sent.details = history_code_imply(sent.cause);
-	n = message_code_put_promotion(buf, sizeof(buf), database->name, &sent);
+	n = message_code_put_promotion(buf, sizeof(buf), database->name, entry);
 	if (n > 0)
 		(void)connection_send(database->keeper, buf, n);
 }

@@ -4,10 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lib/text.h"
-
-#define ABSENT "%.63s was not in the cluster"
-
 static enum ending_kind
 primarys_trouble(const struct ending_facts *facts)
 {
@@ -63,7 +59,7 @@ cause_of_absent(
     const struct cause_facts *facts, char ret_cause[HISTORY_CAUSE_MAX])
 {
 	if (facts->has_seen_primary)
-		return CAUSE(ABSENT, facts->name);
+		return CAUSE(HISTORY_ABSENT, facts->name);
 	if (facts->others == ENDING_RESET)
 		return CAUSE(
 		    "the nodes lost power or were reset, and %.63s had not returned",
@@ -72,7 +68,7 @@ cause_of_absent(
 		return CAUSE(
 		    "the nodes were stopped, and %.63s had not returned",
 		    facts->name);
-	return CAUSE(ABSENT, facts->name);
+	return CAUSE(HISTORY_ABSENT, facts->name);
 }
 
 /*
@@ -157,44 +153,15 @@ decide_cause(const struct cause_facts *facts, char ret_cause[HISTORY_CAUSE_MAX])
 		return true;
 	/* A keeper before 0.7.0 reports no ending. */
 	if (facts->departure == DEPARTURE_NODE)
-		return CAUSE(ABSENT, facts->name);
+		return CAUSE(HISTORY_ABSENT, facts->name);
 	return !facts->has_seen_primary && facts->others == ENDING_RESET &&
 	       CAUSE("the nodes lost power or were reset");
 }
 
-static const char *const additions[ENDING_KINDS] = {
-	[ENDING_STOPPED] = "; its database had been stopped",
-	[ENDING_DIED] = "; its database had died",
-	[ENDING_HUNG] = "; its database hung",
-	[ENDING_RESET] = "; it lost power or was reset",
-	[ENDING_CUT_OFF] = "; its network was cut",
-	[ENDING_NO_VIEW] = "; too few keepers answered it",
-	[ENDING_STALLED] = "; it stalled",
-	[ENDING_COROSYNC] = "; its Corosync ended or hung",
-	[ENDING_KEEPER] = "; its keeper had ended",
-	[ENDING_FENCED] = "; it was fenced",
-};
-
-static bool
-has_addition(const char *cause)
-{
-	for (unsigned kind = 0; kind < ENDING_KINDS; kind++)
-		if (additions[kind] != NULL &&
-		    strstr(cause, additions[kind]) != NULL)
-			return true;
-	return false;
-}
-
-/*
- * The text that is appended to the cause begins with a semicolon, because
- * keepers of all GaussHA versions accept a known history entry whose cause was
- * extended in that way.
- */
 bool
 decide_cause_addition(const struct history *history, const char *node,
     struct ending ending, struct promotion_entry *ret_entry)
 {
-	char absent[HISTORY_CAUSE_MAX];
 	unsigned at = 0;
 
 	while (at < history->n && history->entries[at].term <= ending.term)
@@ -204,13 +171,10 @@ decide_cause_addition(const struct history *history, const char *node,
 	 * the primary. Otherwise the next entry could be about a later absence
 	 * of this node.
 	 */
-	if (at == 0 || at == history->n || additions[ending.kind] == NULL ||
+	if (at == 0 || at == history->n ||
 	    history->entries[at - 1].term != ending.term)
 		return false;
 	*ret_entry = history->entries[at];
-	snprintf(absent, sizeof(absent), ABSENT, node);
-	return strstr(ret_entry->cause, absent) != NULL &&
-	       !has_addition(ret_entry->cause) &&
-	       text_append(ret_entry->cause, sizeof(ret_entry->cause), "%s",
-		   additions[ending.kind]);
+	return ret_entry->lacks_ending && strcmp(ret_entry->from, node) == 0 &&
+	       history_name_ending(ret_entry, ending.kind);
 }

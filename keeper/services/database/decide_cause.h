@@ -16,31 +16,6 @@
 
 /* An ending is the event that ended a node's service, as that node saw it. */
 
-/*
- * The values of this enum are stored and sent to other nodes, so they must not
- * change.
- */
-enum ending_kind {
-	/*
-	 * The node has never served, or its GaussHA version does not report
-	 * what ended its service.
-	 */
-	ENDING_UNKNOWN,
-	ENDING_NONE,    /* the node still serves or streams */
-	ENDING_STOPPED, /* an agent has stopped the server */
-	ENDING_DIED,
-	ENDING_HUNG,    /* the server did not answer */
-	ENDING_RESET,   /* the node has rebooted without stopping the server */
-	ENDING_CUT_OFF, /* Corosync had no quorum */
-	ENDING_NO_VIEW, /* Corosync had quorum, but too few keepers answered */
-	/* The keeper got no CPU for longer than the cluster tolerates. */
-	ENDING_STALLED,
-	ENDING_COROSYNC,
-	ENDING_KEEPER, /* the keeper's process has ended */
-	ENDING_FENCED,
-	ENDING_KINDS,
-};
-
 struct ending {
 	enum ending_kind kind;
 	/* The term in which the node was the primary; 0 for a standby. */

@@ -298,20 +298,6 @@ peers_all_reporting(const struct peers *peers, struct moment now)
 	return true;
 }
 
-bool
-peers_accept_more(const struct peers *peers)
-{
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct peer *peer = &peers->peer[i];
-
-		if (peer->is_member &&
-		    (!peer->has_report ||
-			strcmp(peer->report.version, "0.1.0") == 0))
-			return false;
-	}
-	return true;
-}
-
 const char *
 peers_name(const struct peers *peers, uint32_t node)
 {

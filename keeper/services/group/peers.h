@@ -107,13 +107,6 @@ const struct report *peers_after(
 bool peers_all_reporting(const struct peers *peers, struct moment now);
 
 /*
- * Returns true if packets may carry fields that were added after GaussHA 0.1.0:
- * every member has reported its version, and none runs 0.1.0, which refuses
- * longer packets than it expects.
- */
-bool peers_accept_more(const struct peers *peers);
-
-/*
  * Returns the node's name, or a text like "node 3" until the node has reported.
  * Such a text is in one of four static buffers, which are used in turn.
  */

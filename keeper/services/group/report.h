@@ -294,8 +294,8 @@ struct report {
 	struct report_sender senders[REPORT_SENDERS_MAX];
 
 	/*
-	 * The fields from here on are valid. They exist since 0.3.0, and are
-	 * sent only if every keeper accepts them (peers_accept_more()).
+	 * The fields from here on are valid. GaussHA 0.8.0 leaves them out
+	 * until every member has reported.
 	 */
 	bool has_more;
 	unsigned preferences; /* enum preference */

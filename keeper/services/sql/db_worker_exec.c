@@ -6,5 +6,5 @@
 void
 db_worker_exec(int socket_fd)
 {
-	worker_exec_become(DB_WORKER_PROGRAM, "gausshad-hand", socket_fd);
+	worker_exec_become(DB_WORKER_PROGRAM, socket_fd);
 }

@@ -47,21 +47,17 @@ worker_exec_is_reaped(struct worker_exec *worker)
 }
 
 void
-worker_exec_become(const char *program, const char *former_name, int socket_fd)
+worker_exec_become(const char *program, int socket_fd)
 {
 	const char *name = strrchr(program, '/') + 1;
 	char *const argv[] = { (char *)name, NULL };
 	char *const env[] = { "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C",
 		NULL };
-	char former[PATH_MAX];
 
-	snprintf(former, sizeof(former), "%.*s%s", (int)(name - program),
-	    program, former_name);
 	if (dup2(socket_fd, WORKER_EXEC_FD) >= 0) {
 		process_close_from(WORKER_EXEC_FD + 1);
 		process_reset_signals();
 		execve(program, argv, env);
-		execve(former, argv, env);
 	}
 	/* The program could not be executed. The keeper notices the closed
 	 * socket and retries. */

@@ -43,11 +43,9 @@ bool worker_exec_is_reaped(struct worker_exec *worker);
 
 /*
  * Runs the program in the child, with a fixed environment, because a connection
- * string must not depend on the keeper's. program is an absolute path. If it is
- * missing, because the package was downgraded to 0.7.0, runs former_name in the
- * same directory.
+ * string must not depend on the keeper's. program is an absolute path.
  */
-void worker_exec_become(const char *program, const char *former_name,
-    int socket_fd) __attribute__((noreturn));
+void worker_exec_become(const char *program, int socket_fd)
+    __attribute__((noreturn));
 
 #endif

@@ -27,6 +27,41 @@ drop_oldest(struct history *history)
 	    history->n * sizeof(history->entries[0]));
 }
 
+/* Each text begins with a semicolon, by which history_amend() accepts it. */
+static const char *const endings[ENDING_KINDS] = {
+	[ENDING_STOPPED] = "; its database had been stopped",
+	[ENDING_DIED] = "; its database had died",
+	[ENDING_HUNG] = "; its database hung",
+	[ENDING_RESET] = "; it lost power or was reset",
+	[ENDING_CUT_OFF] = "; its network was cut",
+	[ENDING_NO_VIEW] = "; too few keepers answered it",
+	[ENDING_STALLED] = "; it stalled",
+	[ENDING_COROSYNC] = "; its Corosync ended or hung",
+	[ENDING_KEEPER] = "; its keeper had ended",
+	[ENDING_FENCED] = "; it was fenced",
+};
+
+bool
+history_name_ending(struct promotion_entry *entry, enum ending_kind kind)
+{
+	return endings[kind] != NULL &&
+	       TEXT_APPEND(entry->cause, "%s", endings[kind]);
+}
+
+/* Files and messages have this fact only in the wording of the cause. */
+static bool
+lacks_ending(const struct promotion_entry *entry)
+{
+	char absent[HISTORY_CAUSE_MAX];
+
+	for (unsigned kind = 0; kind < ENDING_KINDS; kind++)
+		if (endings[kind] != NULL &&
+		    strstr(entry->cause, endings[kind]) != NULL)
+			return false;
+	snprintf(absent, sizeof(absent), HISTORY_ABSENT, entry->from);
+	return strstr(entry->cause, absent) != NULL;
+}
+
 bool
 history_add(struct history *history, const struct promotion_entry *entry)
 {
@@ -43,6 +78,7 @@ history_add(struct history *history, const struct promotion_entry *entry)
 	memmove(history->entries + at + 1, history->entries + at,
 	    (history->n - at) * sizeof(history->entries[0]));
 	history->entries[at] = *entry;
+	history->entries[at].lacks_ending = lacks_ending(entry);
 	history->n++;
 	return true;
 }
@@ -131,6 +167,7 @@ history_amend(struct history *history, const struct promotion_entry *entry)
 	if (!says_more(entry, known))
 		return is_longer;
 	memcpy(known->cause, entry->cause, sizeof(known->cause));
+	known->lacks_ending = lacks_ending(known);
 	known->details.risks |= entry->details.risks;
 	if (known->details.loss.unreported_ms == 0)
 		known->details.loss = entry->details.loss;

@@ -39,7 +39,34 @@
  */
 #define HISTORY_BY_HAND "it was started by hand"
 
+/* The cause if the former primary, whose name is the argument, was absent. */
+#define HISTORY_ABSENT "%.63s was not in the cluster"
+
 struct reader;
+
+/* What has ended a node's service. The values of this enum are stored and sent
+ * to other nodes, so they must not change.
+ */
+enum ending_kind {
+	/*
+	 * The node has never served, or its GaussHA version does not report
+	 * what ended its service.
+	 */
+	ENDING_UNKNOWN,
+	ENDING_NONE,    /* the node still serves or streams */
+	ENDING_STOPPED, /* an agent has stopped the server */
+	ENDING_DIED,
+	ENDING_HUNG,    /* the server did not answer */
+	ENDING_RESET,   /* the node has rebooted without stopping the server */
+	ENDING_CUT_OFF, /* Corosync had no quorum */
+	ENDING_NO_VIEW, /* Corosync had quorum, but too few keepers answered */
+	/* The keeper got no CPU for longer than the cluster tolerates. */
+	ENDING_STALLED,
+	ENDING_COROSYNC,
+	ENDING_KEEPER, /* the keeper's process has ended */
+	ENDING_FENCED,
+	ENDING_KINDS,
+};
 
 /* Why a promotion may have lost commits. These bits are stored and sent. */
 enum history_risk {
@@ -80,6 +107,9 @@ struct promotion_entry {
 	unsigned duration_ms; /* time without a primary that accepts commits */
 	/* This node knows that the metadatabase has this entry. */
 	bool is_exported;
+	/* The cause says that the node `from` was absent, but not why. Set when
+	 * the entry enters a history. */
+	bool lacks_ending;
 };
 
 struct history {
@@ -105,6 +135,10 @@ bool history_add(struct history *history, const struct promotion_entry *entry);
  */
 bool history_name_loss(
     struct promotion_entry *entry, const char *node, struct lsn to);
+
+/* Appends to the entry's cause why its former primary was absent. Returns false
+ * if this kind explains nothing, or the cause is full. */
+bool history_name_ending(struct promotion_entry *entry, enum ending_kind kind);
 
 /*
  * Appends to the entry's cause that `node` has ended n sessions that blocked

@@ -23,24 +23,33 @@ at(int64_t s)
 	return (struct moment){ 1000000 + s * 1000 };
 }
 
+static const struct why *
+stopped(void)
+{
+	static struct why why;
+
+	(void)why_fail_as(&why, WHY_STOPPED, COROSYNC_STOPPED);
+	return &why;
+}
+
 static void
 another_reason_is_logged_but_not_a_flood_of_them(void)
 {
 	static struct absence_log absence;
-	char reason[16];
+	struct why reason;
 
-	corosync_log_absence(&absence, "lost", at(0));
-	corosync_log_absence(&absence, COROSYNC_STOPPED, at(1));
+	corosync_log_absence(&absence, &(struct why){ "lost" }, at(0));
+	corosync_log_absence(&absence, stopped(), at(1));
 	CHECK_EQ(nlogged, 1);
-	corosync_log_absence(&absence, "taken", at(2));
-	corosync_log_absence(&absence, "taken", at(3));
+	corosync_log_absence(&absence, &(struct why){ "taken" }, at(2));
+	corosync_log_absence(&absence, &(struct why){ "taken" }, at(3));
 	CHECK_EQ(nlogged, 2);
 	for (unsigned i = 0; i < 50; i++) {
-		snprintf(reason, sizeof(reason), "taken by %u", i);
-		corosync_log_absence(&absence, reason, at(4));
+		why_set(&reason, "taken by %u", i);
+		corosync_log_absence(&absence, &reason, at(4));
 	}
 	CHECK_EQ(nlogged, 3);
-	corosync_log_absence(&absence, "later", at(60));
+	corosync_log_absence(&absence, &(struct why){ "later" }, at(60));
 	CHECK_EQ(nlogged, 4);
 }
 
@@ -50,8 +59,8 @@ that_it_is_stopped_is_logged_if_nothing_was(void)
 	static struct absence_log absence;
 
 	nlogged = 0;
-	corosync_log_absence(&absence, COROSYNC_STOPPED, at(0));
-	corosync_log_absence(&absence, COROSYNC_STOPPED, at(100));
+	corosync_log_absence(&absence, stopped(), at(0));
+	corosync_log_absence(&absence, stopped(), at(100));
 	CHECK_EQ(nlogged, 1);
 }
 

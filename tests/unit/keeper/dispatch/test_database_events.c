@@ -16,7 +16,7 @@
 #include "keeper/dispatch/registration.h"
 #include "keeper/features/pacemaker/decide_score.h"
 #include "keeper/features/pacemaker/node_attributes.h"
-#include "keeper/features/pacemaker/pacemaker_worker.h"
+#include "keeper/features/pacemaker/pacemaker_messages.h"
 #include "keeper/features/pacemaker/score_facts.h"
 #include "keeper/services/database/database_report.h"
 #include "keeper/services/database/database_send.h"

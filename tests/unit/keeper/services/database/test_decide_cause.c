@@ -85,13 +85,21 @@ a_defect_explains_a_hang(void)
 static void
 only_the_absence_after_the_own_term_is_explained_and_only_once(void)
 {
-	static struct history history = { .n = 3,
-		.entries = { { .term = 4, .cause = "the first promotion" },
-		    { .term = 6, .cause = "n1 was not in the cluster" },
-		    { .term = 9, .cause = "n1 was not in the cluster" } } };
+	static const struct promotion_entry entries[] = {
+		{ .term = 4, .cause = "the first promotion" },
+		{ .term = 6,
+		    .from = "n1",
+		    .cause = "n1 was not in the cluster" },
+		{ .term = 9,
+		    .from = "n1",
+		    .cause = "n1 was not in the cluster" }
+	};
+	static struct history history;
 	struct ending ending = { ENDING_CUT_OFF, 4 };
 	struct promotion_entry entry;
 
+	for (unsigned i = 0; i < 3; i++)
+		CHECK(history_add(&history, &entries[i]));
 	CHECK(!decide_cause_addition(&history, "n2", ending, &entry));
 	CHECK(!decide_cause_addition(&history, "n1", serving, &entry));
 	CHECK(!decide_cause_addition(

@@ -110,28 +110,8 @@ a_full_board_gives_up_those_who_left(void)
 		      peers.peer[i].is_member);
 }
 
-static void
-new_fields_are_sent_when_all_peers_accept_them(void)
-{
-	struct report report = { .node = 1, .name = "n1", .version = "0.2.0" };
-
-	begin();
-	CHECK(!peers_accept_more(&peers));
-	CHECK(peers_post(&peers, &report, t0));
-	report.node = 2;
-	CHECK(peers_post(&peers, &report, t0));
-	CHECK(!peers_accept_more(&peers));
-	report.node = 3;
-	CHECK(peers_post(&peers, &report, t0));
-	CHECK(peers_accept_more(&peers));
-	strcpy(report.version, "0.1.0");
-	CHECK(peers_post(&peers, &report, t0));
-	CHECK(!peers_accept_more(&peers));
-}
-
 CHECK_CASES(slots_are_by_ascending_node, an_old_report_stops_counting,
     a_report_from_before_a_change_of_the_group_does_not_count,
     who_left_is_shown_and_not_counted, a_stranger_cannot_post,
     a_node_without_a_report_has_a_number_for_a_name,
-    a_full_board_gives_up_those_who_left,
-    new_fields_are_sent_when_all_peers_accept_them)
+    a_full_board_gives_up_those_who_left)

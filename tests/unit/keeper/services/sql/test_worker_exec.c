@@ -8,24 +8,23 @@
 #include "tests/unit/check.h"
 
 static int
-exit_code_of(const char *program, const char *former_name)
+exit_code_of(const char *program)
 {
 	int status = 0;
 	pid_t pid = fork();
 
 	if (pid == 0)
-		worker_exec_become(program, former_name, STDERR_FILENO);
+		worker_exec_become(program, STDERR_FILENO);
 	if (waitpid(pid, &status, 0) != pid || !WIFEXITED(status))
 		return -1;
 	return WEXITSTATUS(status);
 }
 
 static void
-the_former_name_serves_only_if_the_program_is_missing(void)
+a_worker_without_its_program_fails(void)
 {
-	CHECK(exit_code_of("/bin/true", "false") == 0);
-	CHECK(exit_code_of("/bin/gausshad-missing", "true") == 0);
-	CHECK(exit_code_of("/bin/gausshad-missing", "gausshad-absent") == 1);
+	CHECK_EQ(exit_code_of("/bin/true"), 0);
+	CHECK_EQ(exit_code_of("/bin/gausshad-missing"), 1);
 }
 
-CHECK_CASES(the_former_name_serves_only_if_the_program_is_missing)
+CHECK_CASES(a_worker_without_its_program_fails)
