@@ -462,6 +462,7 @@ name_holder(struct backup_run *run, enum backup_lock lock, struct why *why)
 	const char *failure =
 	    is_proof ? facts->proving.failure : facts->result.failure;
 	bool has_ended;
+	locale_t paused;
 
 	if (!observe_properties(run, why))
 		return -1;
@@ -475,10 +476,13 @@ name_holder(struct backup_run *run, enum backup_lock lock, struct why *why)
 		    run->database, node);
 	if (!facts->has_primary || is_online(facts, node))
 		return 0;
+	/* This reason is stored. */
+	paused = translate_pause();
 	why_set(why,
 	    "%s is offline but still has its lock: wait 2 min, boot it, or if it is dead, delete the file " BACKUP_LOCK_FILE
 	    " in %s",
 	    node, run->storage.place.backups);
+	translate_resume(paused);
 	if (has_ended)
 		return -1;
 	if (is_proof) {
@@ -503,6 +507,7 @@ with_lock(struct backup_run *run, enum backup_lock lock, int64_t timeout_ms,
     bool (*work)(struct backup_run *run, struct why *why), struct why *why)
 {
 	struct locking locking = { &run->storage, lock, -1 };
+	locale_t paused;
 	bool ok;
 
 	if (!is_owner(run, why))
@@ -510,7 +515,10 @@ with_lock(struct backup_run *run, enum backup_lock lock, int64_t timeout_ms,
 	if (driver_repeat(try_lock, &locking, 500, timeout_ms, why) !=
 	    DRIVER_DONE)
 		return locking.fd == -EAGAIN ? name_holder(run, lock, why) : -1;
+	/* The reason of a failure is stored. */
+	paused = translate_pause();
 	ok = backup_run_observe(run, why) && work(run, why);
+	translate_resume(paused);
 	close(locking.fd);
 	return ok ? 1 : -1;
 }

@@ -288,13 +288,15 @@ restore_verify_and_note(const struct restore *restore, struct why *why)
 {
 	const struct instance *recovered = &restore->restored;
 	enum read_result result;
-	struct why reason;
+	struct why reason = { N_("it was interrupted") };
+	locale_t paused;
 
-	why_set(&reason, "it was interrupted");
 	if (!write_note(recovered, READ_DISTURBED, &reason, why))
 		return false;
+	paused = translate_pause();
 	result = restore_verify(
 	    recovered, moment_after(moment_now(), RESTORE_MS), &reason);
+	translate_resume(paused);
 	return result == READ_SOUND
 		   ? restore_verify_forget(recovered, why)
 		   : write_note(recovered, result, &reason, why);
@@ -339,7 +341,10 @@ restore_verify_blame(const struct restore *restore,
 
 	restore_result_read_log(&restore->restored, &log);
 	if (failure != NULL && log.cause == LOG_DAMAGED_PAGE)
-		why = *failure;
+		/* A stored reason is English. */
+		why = language_is_chinese()
+			  ? (struct why){ "its replay has met a damaged page" }
+			  : *failure;
 	else if (!read_note(&restore->restored, &why))
 		return;
 	snprintf(proof.node, sizeof(proof.node), "%.63s", restore->node);

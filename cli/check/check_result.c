@@ -20,17 +20,19 @@
 static const char *
 skip_measurement(const char *text)
 {
-	static const char *const units[] = { " s", " min", " h", " kB", " MB",
-		" GB" };
+	static const char *const units[] = { N_(" s"), N_(" min"), N_(" h"),
+		" kB", " MB", " GB" };
 	const char *end;
 
 	if (text[0] != ' ' || !isdigit((unsigned char)text[1]))
 		return text;
 	end = text + 1 + strspn(text + 1, "0123456789.");
 	for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
-		size_t n = strlen(units[i]);
+		const char *unit =
+		    g_str_has_prefix(end, units[i]) ? units[i] : _(units[i]);
+		size_t n = strlen(unit);
 
-		if (strncmp(end, units[i], n) == 0 &&
+		if (strncmp(end, unit, n) == 0 &&
 		    !isalnum((unsigned char)end[n]))
 			return end + n;
 	}

@@ -72,7 +72,7 @@ def test_a_name_that_is_a_word_of_the_catalog_is_not_translated(keeper):
 
 
 def test_an_error_is_chinese_with_its_causes(tmp_path):
-    assert screen_of("import", f"{tmp_path}/node.conf").endswith("：文件或目录不存在\n")
+    assert screen_of("import", f"{tmp_path}/node.conf").endswith("：没有那个文件或目录\n")
 
 
 def test_a_wait_and_the_advice_after_ctrl_c_are_chinese(keeper):
@@ -91,7 +91,7 @@ def test_a_watch_is_chinese(keeper):
 def test_a_path_keeps_its_bytes_on_a_gbk_terminal():
     path = "/不存在/node.conf".encode("gbk")
     screen = gaussha("import", path, LANG="zh_CN.GBK")
-    assert path in screen and screen.decode("gbk").endswith("文件或目录不存在\n")
+    assert path in screen and screen.decode("gbk").endswith("没有那个文件或目录\n")
 
 
 def test_other_programs_get_the_users_environment(keeper):
@@ -99,17 +99,18 @@ def test_other_programs_get_the_users_environment(keeper):
     assert "LANG=zh_CN.UTF-8" in screen and "LANGUAGE" not in screen
 
 
-def test_another_node_sends_translations_only_if_it_is_asked_to():
+def test_another_node_translates_only_if_it_is_asked_to():
     def lines(**language):
         request = json.dumps({"command": "check", "arguments": {}, **language})
         done = subprocess.run([CLI, "envelope"], input=request, env=ENVIRONMENT, timeout=120,
                               capture_output=True, encoding="utf-8", check=True)
         return [line for line in done.stdout.splitlines() if line]
 
-    result, translations, reply = lines(language="zh_CN")
-    assert result.isascii() and json.loads(reply)["result"] == "done"
-    assert json.loads(translations)["translations"] and not translations.isascii()
-    assert len(lines()) == len(lines(language="fr_FR")) == 2
+    result, reply = lines(language="zh_CN.UTF-8")
+    assert "本节点上未运行守护进程" in result and json.loads(reply)["result"] == "done"
+    # Release 0.8.0 asks for zh_CN, and reads the reply's sentences.
+    for language in ({}, {"language": "fr_FR"}, {"language": "zh_CN"}):
+        assert "".join(lines(**language)).isascii()
 
 
 def test_a_summary_is_aligned_and_the_answer_is_not_translated(keeper):

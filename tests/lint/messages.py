@@ -18,7 +18,7 @@ from tests.lint.languages import CHINESE, COMMENT, SPAN, USER_PAGES, ZH, twin
 from tests.lint.quotes import LINK, listed, read
 
 ENTRY = re.compile(r'(?m)^msgid ((?:".*"\n)+)msgstr ((?:".*"\n?)+)')
-CONVERSION = re.compile(r"%[a-zA-Z]")
+CONVERSION = re.compile(r"%[-+#0-9.*]*(?:<PRI\w+>|[hlzj]*[a-zA-Z])")
 # What the program fills in: "...", a value in quotes, and a word with a digit or a sign.
 FILLED = re.compile(r"\.\.\.|'[^']*'|\S*[\d_/=]\S*")
 COMMAND = re.compile(r"(gaussha|pcs|systemctl|set|select|su) ")
@@ -61,7 +61,7 @@ def is_translated(kind, quoted, messages):
 
 def wrong_quotations(name, text, translations, rows=""):
     runs = set(CHINESE.findall("\n".join([rows, *translations.values()])))
-    messages = [CONVERSION.sub("...", english).replace("%%", "%") for english in translations]
+    messages = [CONVERSION.sub("...", english).replace("%%", "%").strip() for english in translations]
     found = list(quotations(text))
     beside = {number + distance for number, kind, quoted in found if CHINESE.search(quoted)
               for distance in ((0, -2) if kind == ">" else (0,))}

@@ -17,6 +17,7 @@ RULES = {
     "the superuser queries only catalogs": "structure.py queries",
     "every member of the status has a row": "structure.py json",
     "decisions are pure": "structure.py purity",
+    "no decision reads a sentence": "reasons.py",
     "the keeper has one boundary and one state": "structure.py boundary",
     "the keeper's folders call only downwards": "structure.py layers",
     "only the core writes its state": "structure.py state",
