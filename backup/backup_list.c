@@ -8,6 +8,7 @@
 #include <time.h>
 
 #include "backup/decide_span.h"
+#include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "gauss/wal/wal_files.h"
 #include "lib/json.h"
@@ -90,7 +91,7 @@ static const char *
 status_text(const struct backup *backup)
 {
 	if (backup->status == BACKUP_UNREADABLE)
-		return "UNREADABLE";
+		return _("UNREADABLE");
 	return backup->status_text[0] != '\0' ? backup->status_text : "RUNNING";
 }
 
@@ -147,18 +148,20 @@ print_table(const struct backup_listing *listing, FILE *out)
 	char a[TIME_MAX], b[TIME_MAX], c[TIME_MAX];
 
 	if (catalog->n > 0)
-		output_line_format(out, "%-7s %-24s %-24s %10s  %-24s %1s",
-		    "ID", "STARTED", _("RESTORES FROM"), "SIZE", "PROVEN",
-		    "STATUS");
+		output_line_format(out, "%-7s %s %s %s  %s %s", "ID",
+		    language_pad("STARTED", -24),
+		    language_pad("RESTORES FROM", -24),
+		    language_pad("SIZE", 10), language_pad("PROVEN", -24),
+		    _("STATUS"));
 	for (size_t i = 0; i < catalog->n; i++) {
 		const struct backup *backup = &catalog->backups[i];
 
 		output_line_format(out,
-		    "%-7s %-24s %-24s %7" PRId64 " MB  %-24s %s%s", backup->id,
+		    "%-7s %-24s %-24s %7" PRId64 " MB  %s %s%s", backup->id,
 		    time_text(backup->start_s, a),
 		    time_text(first_time_s(backup), b), backup->bytes / MB,
-		    proof_text(&backup->proof, c), status_text(backup),
-		    remark(listing, backup));
+		    language_pad(proof_text(&backup->proof, c), -24),
+		    status_text(backup), remark(listing, backup));
 	}
 }
 

@@ -165,9 +165,12 @@ print_copy(const char *node, int width, const struct listed_copy *copy)
 	else if (copy->kb > 0)
 		snprintf(
 		    size, sizeof(size), "%" PRId64 " MB", copy->kb / 1024 + 1);
-	output_line_format(stdout, "%-*s  %7s  %-15s  %-7s  %s", width, node,
-	    size, copy->is_unpacked ? _("unpacked backup") : _("former data"),
-	    copy->has_server ? "running" : "stopped", copy->path);
+	output_line_format(stdout, "%-*s  %7s  %s  %s  %s", width, node, size,
+	    language_pad(
+		copy->is_unpacked ? _("unpacked backup") : _("former data"),
+		-15),
+	    language_pad(copy->has_server ? "running" : "stopped", -7),
+	    copy->path);
 }
 
 static int
@@ -193,12 +196,12 @@ print_copies(struct remote_node *const all[], unsigned nnodes)
 		for (const struct listed_copy *copy =
 			 reply != NULL ? reply->copies : NULL;
 		     copy != NULL; copy = copy->next) {
-			/* A single word is translated only with a width. */
 			if (ncopies++ == 0)
-				language_print(stdout,
-				    "%-*s  %7s  %-15s  %-7s  %-4s\n", width,
-				    "node", "size", "content", "server",
-				    "path");
+				printf("%s  %s  %s  %s  %s\n",
+				    language_pad("node", -width),
+				    language_pad("size", 7),
+				    language_pad("content", -15),
+				    language_pad("server", -7), _("path"));
 			print_copy(all[i]->name, width, copy);
 		}
 	}

@@ -82,11 +82,12 @@ print_finding(
 	    finding->id, finding->node, finding->what.text);
 
 	output_begin_color(out, color, false);
-	fprintf(out, "%s%*s", _(severity), 8 - language_width(severity), "");
+	fputs(language_pad(severity, -8), out);
 	output_end_color(out, color, false);
 	fputc(' ', out);
-	output_text(out, finding->subject, COLOR_NONE, false);
-	fprintf(out, "%*s ", MAX(10 - language_width(finding->subject), 0), "");
+	output_text(
+	    out, language_pad(finding->subject, -10), COLOR_NONE, false);
+	fputc(' ', out);
 	finding_pages_print_line(has_id ? finding->id : "",
 	    substitute != NULL ? substitute->meaning : finding->what.text, out);
 	if (substitute != NULL)

@@ -107,6 +107,17 @@ language_width(const char *text)
 	return (int)ncolumns;
 }
 
+const char *
+language_pad(const char *text, int ncolumns)
+{
+	const int nblanks = MAX(ABS(ncolumns) - language_width(text), 0);
+	g_autofree char *padded =
+	    ncolumns < 0 ? g_strdup_printf("%s%*s", _(text), nblanks, "")
+			 : g_strdup_printf("%*s%s", nblanks, "", _(text));
+
+	return g_intern_string(padded);
+}
+
 size_t
 language_fit(const char *text, size_t ncolumns)
 {

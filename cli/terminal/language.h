@@ -34,6 +34,10 @@ void language_line(FILE *out, const char *format, ...)
 /* Returns the number of columns of the text's translation. */
 int language_width(const char *text);
 
+/* Returns the text's translation, padded to this many columns; as in printf(),
+ * a negative number aligns it to the left. The result stays valid. */
+const char *language_pad(const char *text, int ncolumns);
+
 /* Returns how many bytes of the text fit into ncolumns columns, counting only
  * whole characters. */
 size_t language_fit(const char *text, size_t ncolumns);

@@ -61,7 +61,8 @@ def is_translated(kind, quoted, messages):
 
 def wrong_quotations(name, text, translations, rows=""):
     runs = set(CHINESE.findall("\n".join([rows, *translations.values()])))
-    messages = [CONVERSION.sub("...", english).replace("%%", "%").strip() for english in translations]
+    messages = [CONVERSION.sub("...", english.rpartition("  # ")[2]).replace("%%", "%").strip()
+                for english in translations]
     found = list(quotations(text))
     beside = {number + distance for number, kind, quoted in found if CHINESE.search(quoted)
               for distance in ((0, -2) if kind == ">" else (0,))}
