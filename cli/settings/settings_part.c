@@ -616,7 +616,7 @@ modified_s(const struct part *part, const char *file)
 }
 
 static bool
-apply_queue(struct part *part, struct why *why)
+apply_each_queued(struct part *part, struct why *why)
 {
 	static struct queued_change queued;
 	static struct change change;
@@ -641,6 +641,19 @@ apply_queue(struct part *part, struct why *why)
 			return false;
 	}
 	return true;
+}
+
+/* Works in English, because the reasons are logged.  With the verb "apply", so
+ * is any later failure of this process. */
+static bool
+apply_queue(struct part *part, struct why *why)
+{
+	const locale_t paused = translate_pause();
+	const bool ok = apply_each_queued(part, why);
+
+	if (strcmp(part->verb, "apply") != 0)
+		translate_resume(paused);
+	return ok;
 }
 
 /* Returns true if the node has the data; otherwise the reply says why not. */

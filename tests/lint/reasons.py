@@ -17,6 +17,12 @@ COMPARISON = re.compile(r"\b(strn?(?:case)?cmp|g_str_equal|g_strcmp0)\(([^;{]*)"
 CONSTANT = re.compile(r'\s*("|N?_\(|[A-Z][A-Z_]+\s*$)')
 
 
+EXEMPT = (
+    "agents/opengauss/copy_facts.c",  # the reason is the server's own message, read where it arrives
+    "cli/check/check_cluster.c",  # finds a parameter's name, only to print it in a remedy
+)
+
+
 def names_of_reasons(source):
     return {name for names in DECLARATION.findall(source) for name in re.findall(r"\w+", names)}
 
@@ -55,7 +61,7 @@ def main():
             sources[path] = file.read()
     members = names_of_reasons("".join(text for path, text in sources.items() if path.endswith(".h")))
     wrong = [f"{path}:{line}: {function}() reads a reason: use why_code()"
-             for path, source in sources.items()
+             for path, source in sources.items() if path not in EXEMPT
              for line, function in readings(source, members | names_of_reasons(source))]
     print("\n".join(wrong), end="\n" if wrong else "")
     sys.exit(bool(wrong))
