@@ -310,8 +310,8 @@ act_release(void *state, const struct driver_step *step, struct why *why)
 	 * promotes a standby once the resource has release=true. */
 	language_print(stdout,
 	    it->database == NULL || it->database->is_released
-		? "The cluster no longer manages the database. A node that has booted since the first attempt may not run it: check with gs_ctl query that there is a primary, and otherwise start the last one with gs_ctl restart -M primary.\n"
-		: "The database keeps running, and the cluster no longer manages it.\n");
+		? _("The cluster no longer manages the database. A node that has booted since the first attempt may not run it: check with gs_ctl query that there is a primary, and otherwise start the last one with gs_ctl restart -M primary.\n")
+		: _("The database keeps running, and the cluster no longer manages it.\n"));
 	return true;
 }
 
@@ -459,7 +459,7 @@ decide_takeover(
 
 	(void)why;
 	if (!step.is_last)
-		step.unfinished = UNFINISHED;
+		step.unfinished = _(UNFINISHED);
 	return step;
 }
 

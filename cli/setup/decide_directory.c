@@ -73,7 +73,7 @@ check_peer(
 			node, facts->adopt.instance.gausshome),
 		    NULL },
 		{ peer->denies_programs, RULE_FAULT,
-		    FORMATTED(
+		    RULE_TEXT(
 			"gaussha prepare has found that %s cannot run openGauss in %s on %s",
 			facts->owner, facts->adopt.instance.gausshome, node),
 		    RULE_TEXT("gaussha prepare   # on %s", node) },
@@ -87,7 +87,7 @@ check_peer(
 		    RULE_TEXT("install -d -m 700 -o %s %s   # on %s",
 			facts->owner, directory, node) },
 		{ peer->denies_data, RULE_FAULT,
-		    FORMATTED(
+		    RULE_TEXT(
 			"gaussha prepare has found that %s cannot use %s on %s",
 			facts->owner, directory, node),
 		    RULE_TEXT(

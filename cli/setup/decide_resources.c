@@ -126,7 +126,7 @@ decide_resources_check(const struct adopt_facts *facts,
 		{ existing != NULL && existing->is_released && !facts->is_new,
 		    RULE_FAULT,
 		    FORMATTED(
-			"gaussha adopt --undo was interrupted, and %s has no failover: finish it first",
+			_("gaussha adopt --undo was interrupted, and %s has no failover: finish it first"),
 			name),
 		    FORMATTED("gaussha adopt --undo %s", name) },
 		{ !is_name(options->database), RULE_FAULT,
