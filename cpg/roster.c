@@ -3,61 +3,6 @@
 
 #include <string.h>
 
-#include "lib/field.h"
-#include "lib/wire.h"
-
-static const struct field owner_fields[] = {
-	{ FIELD_IS_NUMBER(struct roster, cluster, 4) },
-	{ FIELD_IS_NUMBER(struct roster, node, 4) },
-	{ FIELD_IS_NUMBER(struct roster, installation, 4) },
-	{ FIELD_IS_FLAG(struct roster, is_inherited) },
-	{ FIELD_END },
-};
-
-static const struct field seat_fields[] = {
-	{ FIELD_IS_NUMBER(struct roster_seat, node, 4) },
-	{ FIELD_IS_NUMBER(struct roster_seat, installation, 4) },
-	{ FIELD_IS_FLAG(struct roster_seat, is_awaited) },
-	{ FIELD_END },
-};
-
-static const struct field retired_fields[] = {
-	{ FIELD_IS_NUMBER(struct roster_retired, node, 4) },
-	{ FIELD_IS_NUMBER(struct roster_retired, installation, 4) },
-	{ FIELD_IS_NUMBER(struct roster_retired, when_s, 8) },
-	{ FIELD_IS_FLAG(struct roster_retired, was_removed) },
-	{ FIELD_END },
-};
-
-void
-roster_put(struct wire_out *out, const struct roster *roster)
-{
-	fields_put(out, owner_fields, roster);
-	wire_put(out, roster->nseats, 1);
-	for (unsigned i = 0; i < roster->nseats; i++)
-		fields_put(out, seat_fields, &roster->seats[i]);
-	wire_put(out, roster->nretired, 1);
-	for (unsigned i = 0; i < roster->nretired; i++)
-		fields_put(out, retired_fields, &roster->retired[i]);
-}
-
-bool
-roster_get(struct wire_in *in, struct roster *ret_roster)
-{
-	memset(ret_roster, 0, sizeof(*ret_roster));
-	fields_get(in, owner_fields, ret_roster);
-	ret_roster->nseats = wire_get_upto(in, 1, PARTITION_NODES_MAX);
-	for (unsigned i = 0; i < ret_roster->nseats; i++)
-		fields_get(in, seat_fields, &ret_roster->seats[i]);
-	ret_roster->nretired = wire_get_upto(in, 1, ROSTER_RETIRED_MAX);
-	for (unsigned i = 0; i < ret_roster->nretired; i++) {
-		fields_get(in, retired_fields, &ret_roster->retired[i]);
-		if (ret_roster->retired[i].when_s < 0)
-			return false;
-	}
-	return wire_is_read(in) && ret_roster->installation != 0;
-}
-
 /* Returns the node's index in seats[], or nseats if it is not there. */
 static unsigned
 index_of(const struct roster *roster, uint32_t node)

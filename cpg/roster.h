@@ -19,9 +19,6 @@
 
 #include "cpg/partition.h"
 
-struct wire_in;
-struct wire_out;
-
 #define ROSTER_RETIRED_MAX 32
 
 /* A node of corosync.conf. */
@@ -72,9 +69,6 @@ struct roster {
 	struct roster_seat seats[PARTITION_NODES_MAX];
 	struct roster_retired retired[ROSTER_RETIRED_MAX];
 };
-
-void roster_put(struct wire_out *out, const struct roster *roster);
-bool roster_get(struct wire_in *in, struct roster *ret_roster);
 
 /* Returns the roster's entry for the node, or all zeros if there is none. */
 struct roster_seat roster_seat_of(const struct roster *roster, uint32_t node);

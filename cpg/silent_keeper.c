@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "lib/wire.h"
-
 /*
  * A keeper sends reports twice a second. If it has not received its own for
  * this long, it was paused itself.
@@ -63,33 +61,4 @@ silent_keeper_find_mute(const struct silent_keeper *silent_keeper,
 		    is_silent(silent_keeper, i, mute_ms, now))
 			mute = silent_keeper->nodes[i].node;
 	return mute;
-}
-
-size_t
-silent_keeper_put(unsigned char *buf, size_t size,
-    enum silent_keeper_notice notice, uint32_t node)
-{
-	struct wire_out out = wire_begin(buf, size,
-	    notice == SILENT_KEEPER_MUTE ? SILENT_KEEPER_KIND_MUTE
-					 : SILENT_KEEPER_KIND_HERE,
-	    WIRE_NO_DATABASE);
-
-	wire_put(&out, node, 4);
-	return wire_end(&out);
-}
-
-enum silent_keeper_notice
-silent_keeper_get(const struct wire_packet *packet, uint32_t *ret_node)
-{
-	struct wire_in in = packet->in;
-	uint32_t node = (uint32_t)wire_get(&in, 4);
-
-	if (packet->kind != SILENT_KEEPER_KIND_MUTE &&
-	    packet->kind != SILENT_KEEPER_KIND_HERE)
-		return SILENT_KEEPER_NONE;
-	if (!wire_is_read(&in))
-		return SILENT_KEEPER_NONSENSE;
-	*ret_node = node;
-	return packet->kind == SILENT_KEEPER_KIND_MUTE ? SILENT_KEEPER_MUTE
-						       : SILENT_KEEPER_HERE;
 }

@@ -17,8 +17,6 @@
 #include "cpg/partition.h"
 #include "lib/moment.h"
 
-struct wire_packet;
-
 #define SILENT_KEEPER_MUTE_MS 3000
 
 struct silent_keeper {
@@ -50,25 +48,5 @@ bool silent_keeper_hears_itself(const struct silent_keeper *silent_keeper,
  */
 uint32_t silent_keeper_find_mute(const struct silent_keeper *silent_keeper,
     uint32_t self, int64_t mute_ms, struct moment now);
-
-enum silent_keeper_notice {
-	SILENT_KEEPER_NONE, /* the packet has another purpose */
-	/* The group must continue without the silent keeper on *ret_node. */
-	SILENT_KEEPER_MUTE,
-	SILENT_KEEPER_HERE, /* a keeper that was silent responds again */
-	SILENT_KEEPER_NONSENSE,
-};
-
-size_t silent_keeper_put(unsigned char *buf, size_t size,
-    enum silent_keeper_notice notice, uint32_t node);
-enum silent_keeper_notice silent_keeper_get(
-    const struct wire_packet *packet, uint32_t *ret_node);
-
-/*
- * Kinds of packets that concern the whole group. message_code.h has the kinds
- * that concern one database.
- */
-#define SILENT_KEEPER_KIND_MUTE 32
-#define SILENT_KEEPER_KIND_HERE 33
 
 #endif

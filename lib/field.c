@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "lib/field.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "lib/wire.h"
@@ -122,6 +123,9 @@ put_list(struct wire_out *out, const struct field *field, const char *of)
 		    out, field->table, of + field->offset + i * field->size);
 }
 
+static void put_table(struct wire_out *out, const struct field *table,
+    bool is_trimmed, const void *of);
+
 static void
 put_field(struct wire_out *out, const struct field *field, const char *of)
 {
@@ -133,7 +137,7 @@ put_field(struct wire_out *out, const struct field *field, const char *of)
 		for (size_t i = 0; i < field->size; i++)
 			wire_put(out, (unsigned char)member[i], 1);
 	} else if (field->kind == FIELD_PART) {
-		fields_put(out, field->table, member);
+		put_table(out, field->table, field->is_trimmed, member);
 	} else if (field->kind == FIELD_BLOCK) {
 		size_t at = wire_begin_block(out);
 
@@ -148,17 +152,26 @@ put_field(struct wire_out *out, const struct field *field, const char *of)
 	}
 }
 
-void
-fields_put(struct wire_out *out, const struct field *table, const void *of)
+static void
+put_table(struct wire_out *out, const struct field *table, bool is_trimmed,
+    const void *of)
 {
 	size_t n = 0;
 
 	while (table[n].kind != FIELD_NONE)
 		n++;
-	while (n > 0 && table[n - 1].is_optional && is_empty(&table[n - 1], of))
+	while (n > 0 && (is_trimmed || table[n - 1].is_optional) &&
+	       is_empty(&table[n - 1], of))
 		n--;
 	for (size_t i = 0; i < n; i++)
-		put_field(out, &table[i], of);
+		if (table[i].applies == NULL || table[i].applies(of))
+			put_field(out, &table[i], of);
+}
+
+void
+fields_put(struct wire_out *out, const struct field *table, const void *of)
+{
+	put_table(out, table, false, of);
 }
 
 static uint64_t
@@ -248,8 +261,89 @@ fields_get(struct wire_in *in, const struct field *table, void *of)
 	     field->kind != FIELD_NONE && in->ok; field++) {
 		if (field->is_optional && in->at == in->size)
 			return;
+		if (field->applies != NULL && !field->applies(of))
+			continue;
 		get_field(in, field, of);
 		if (field->is_required && is_empty(field, of))
 			in->ok = false;
 	}
+}
+
+const struct field_format *
+fields_expect(const struct field_format *format, size_t size)
+{
+	if (size != format->size)
+		abort();
+	return format;
+}
+
+static bool
+is_plain_kind(const struct field_format *format, unsigned kind)
+{
+	return kind == format->kind ||
+	       (kind > format->kind && kind <= format->last_kind);
+}
+
+bool
+fields_have_kind(const struct field_format *format, unsigned kind)
+{
+	return is_plain_kind(format, kind) ||
+	       is_plain_kind(format, kind - format->longer.step);
+}
+
+size_t
+fields_encode(const struct field_format *format, unsigned char *buf,
+    size_t size, const char *database, const void *of)
+{
+	bool is_longer = format->longer.step != 0 && format->longer.applies(of);
+	unsigned kind = format->last_kind != 0
+			    ? (unsigned)load(of, sizeof(kind))
+			    : format->kind;
+	struct wire_out out = { .bytes = buf, .size = size, .ok = true };
+
+	if (format->kind != 0)
+		out = wire_begin(buf, size,
+		    kind + (is_longer ? format->longer.step : 0),
+		    database != NULL ? database : WIRE_NO_DATABASE);
+	fields_put(&out, format->fields, of);
+	if (is_longer)
+		fields_put(&out, format->longer.fields, of);
+	if (format->kind != 0)
+		return wire_end(&out);
+	return out.ok ? out.n : 0;
+}
+
+bool
+fields_decode(const struct field_format *format,
+    const struct wire_packet *packet, void *ret_of)
+{
+	bool is_longer = !is_plain_kind(format, packet->kind);
+	struct wire_in in = packet->in;
+
+	memset(ret_of, 0, format->size);
+	if (!fields_have_kind(format, packet->kind))
+		return false;
+	if (format->last_kind != 0)
+		store(ret_of, sizeof(packet->kind),
+		    packet->kind - (is_longer ? format->longer.step : 0));
+	fields_get(&in, format->fields, ret_of);
+	if (is_longer)
+		fields_get(&in, format->longer.fields, ret_of);
+	if (!in.ok)
+		memset(ret_of, 0, format->size);
+	return in.ok;
+}
+
+bool
+fields_decode_bytes(const struct field_format *format, const void *bytes,
+    size_t nbytes, const char *database, void *ret_of)
+{
+	struct wire_packet packet = { .in = { bytes, nbytes, 0, true } };
+
+	if (format->kind != 0 &&
+	    (wire_open(bytes, nbytes, &packet) != WIRE_GOOD ||
+		strcmp(packet.database,
+		    database != NULL ? database : WIRE_NO_DATABASE) != 0))
+		packet.in.ok = false;
+	return fields_decode(format, &packet, ret_of);
 }

@@ -16,6 +16,7 @@
 
 struct wire_in;
 struct wire_out;
+struct wire_packet;
 
 enum field_kind {
 	FIELD_NONE,     /* the end of a table */
@@ -56,11 +57,15 @@ struct field {
 	bool is_optional;
 	/* Of a block: from a missing or invalid field on, all read as zeros. */
 	bool is_lenient;
+	/* Of a part in a lenient block: all its fields are optional. */
+	bool is_trimmed;
 	const struct field *table;
 	const char *(*text)(unsigned value); /* names a FIELD_ENUM's values */
 	void (*put)(struct wire_out *out, const void *member);
 	void (*get)(struct wire_in *in, void *member);
 	bool (*check)(const void *of);
+	/* If set, the field exists only if this is true of its struct. */
+	bool (*applies)(const void *of);
 };
 
 #define FIELD_SIZE(type, member) sizeof(((type *)0)->member)
@@ -113,6 +118,50 @@ extern const struct field field_u8[], field_u32[];
 void fields_put(
     struct wire_out *out, const struct field *table, const void *of);
 void fields_get(struct wire_in *in, const struct field *table, void *of);
+
+/* A whole packet or file. */
+struct field_format {
+	const char *type; /* of its struct, for the reference page */
+	size_t size;
+	unsigned kind; /* in the header (wire.h); 0: there is no header */
+	/* If set, the kind is the struct's first member, from `kind` to this.
+	 */
+	unsigned last_kind;
+	const struct field *fields;
+	/* Fields that follow if they apply; `step` is then added to the kind.
+	 */
+	struct {
+		unsigned step;
+		bool (*applies)(const void *of);
+		const struct field *fields;
+	} longer;
+};
+
+/* The arguments after the type are the table and any options. */
+#define FIELD_FORMAT(number, of, ...)                                          \
+	.type = #of, .size = sizeof(of), .kind = (number), .fields = __VA_ARGS__
+
+/* Returns the format, and aborts unless its struct has this size. */
+const struct field_format *fields_expect(
+    const struct field_format *format, size_t size);
+
+bool fields_have_kind(const struct field_format *format, unsigned kind);
+
+/*
+ * Returns the number of bytes, or 0 if they do not fit. `database` is NULL if
+ * they concern none.
+ */
+size_t fields_encode(const struct field_format *format, unsigned char *buf,
+    size_t size, const char *database, const void *of);
+
+/*
+ * These return false and zero the struct if the data is invalid or of another
+ * kind. The second also refuses a header that names another database.
+ */
+bool fields_decode(const struct field_format *format,
+    const struct wire_packet *packet, void *ret_of);
+bool fields_decode_bytes(const struct field_format *format, const void *bytes,
+    size_t nbytes, const char *database, void *ret_of);
 
 /*
  * field_text() returns the value of a FIELD_TEXT member, and field_number()

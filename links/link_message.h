@@ -98,14 +98,4 @@ struct link_message {
 bool link_message_key(
     const void *secret, size_t nsecret, uint8_t ret_key[SHA256_BYTES]);
 
-/*
- * Encodes and signs the message. Returns its length, or 0 if it does not fit.
- */
-size_t link_message_put(const struct link_message *message,
-    const uint8_t key[SHA256_BYTES], uint8_t ret_bytes[LINK_MESSAGE_BYTES_MAX]);
-
-/* Returns false unless the bytes are a complete message with a valid HMAC. */
-bool link_message_get(const void *bytes, size_t nbytes,
-    const uint8_t key[SHA256_BYTES], struct link_message *ret_message);
-
 #endif

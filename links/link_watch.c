@@ -9,6 +9,7 @@
 #include "links/decide_left_out.h"
 #include "links/decide_outside.h"
 #include "links/link_text.h"
+#include "protocol/messages.h"
 
 /* Where a message has come from. */
 struct origin {
@@ -249,7 +250,8 @@ send_to_all(struct link_watch *watch, struct moment now)
 	size_t n;
 
 	fill_message(watch, count_served(watch, now), 0, &message);
-	n = link_message_put(&message, watch->key, bytes);
+	n = MESSAGE_SIGN(
+	    bytes, LINK_MESSAGE_BYTES_MAX, watch->key, PACKET_LINK, &message);
 	for (unsigned i = 0; n > 0 && i < watch->heartbeats.nnodes; i++)
 		for (unsigned j = 0; i != watch->heartbeats.self &&
 				     j < config->nodes[i].naddresses;
@@ -533,7 +535,8 @@ send_reply(struct link_watch *watch, const struct link_message *message,
 	    roster_seat_of(&watch->order.roster, message->sender).is_awaited;
 	if (watch->left_out_by == 0)
 		reply.identity.removed_s = from->removed_s;
-	n = link_message_put(&reply, watch->key, bytes);
+	n = MESSAGE_SIGN(
+	    bytes, LINK_MESSAGE_BYTES_MAX, watch->key, PACKET_LINK, &reply);
 	if (n > 0)
 		peer_socket_send(
 		    &watch->socket, from->link, &from->address, bytes, n);
@@ -749,7 +752,8 @@ receive_on_link(struct link_watch *watch, unsigned link, struct moment now)
 			sizeof(bytes), &n, &from.address) == PACKET_NONE)
 			break;
 		if (probes_handle(watch, &from.address, bytes, n) ||
-		    !link_message_get(bytes, n, watch->key, &message))
+		    !MESSAGE_VERIFY(
+			bytes, n, watch->key, PACKET_LINK, &message))
 			continue;
 		handle_message(watch, &message, &from, now);
 		has_received = true;

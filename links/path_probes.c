@@ -4,51 +4,9 @@
 #include <sys/param.h>
 #include <sys/socket.h>
 
-#include "lib/field.h"
-#include "lib/wire.h"
 #include "links/config.h"
 #include "links/link_watch.h"
-
-#define MAGIC        UINT32_C(0x504b4847) /* "GHKP" */
-#define SIGNED_BYTES (PROBE_MESSAGE_BYTES - SHA256_BYTES)
-
-static const struct field probe_fields[] = {
-	{ FIELD_IS_FLAG(struct probe_message, is_echo) },
-	{ FIELD_IS_NUMBER(struct probe_message, sender, 4) },
-	{ FIELD_IS_NUMBER(struct probe_message, epoch, 8) },
-	{ FIELD_IS_NUMBER(struct probe_message, link, 1),
-	    .max = CONFIG_ADDRESSES_MAX - 1 },
-	{ FIELD_IS_NUMBER(struct probe_message, round, 4) },
-	{ FIELD_IS_NUMBER(struct probe_message, size, 2) },
-	{ FIELD_IS_NUMBER(struct probe_message, mtu, 2) },
-	{ FIELD_IS_NUMBER(struct probe_message, longest, 2) },
-	{ FIELD_END },
-};
-
-bool
-probe_message_put(const struct probe_message *message,
-    const uint8_t key[SHA256_BYTES], uint8_t ret_bytes[PROBE_MESSAGE_BYTES])
-{
-	struct wire_out out = { ret_bytes, SIGNED_BYTES, 0, true };
-
-	wire_put(&out, MAGIC, 4);
-	fields_put(&out, probe_fields, message);
-	return out.ok && sha256_hmac(key, SHA256_BYTES, ret_bytes, out.n,
-			     ret_bytes + out.n);
-}
-
-bool
-probe_message_get(const void *bytes, size_t nbytes,
-    const uint8_t key[SHA256_BYTES], struct probe_message *ret_message)
-{
-	struct wire_in in = { bytes, SIGNED_BYTES, 0, true };
-
-	if (nbytes < PROBE_MESSAGE_BYTES || wire_get(&in, 4) != MAGIC ||
-	    !sha256_is_signed(bytes, PROBE_MESSAGE_BYTES, key))
-		return false;
-	fields_get(&in, probe_fields, ret_message);
-	return wire_is_read(&in);
-}
+#include "protocol/messages.h"
 
 /* Each round of probes splits the range of sizes into this many parts. */
 #define PARTS 4
@@ -364,7 +322,8 @@ send_message(const struct link_watch *watch, unsigned index,
 	message.epoch = watch->heartbeats.nodes[index].heartbeat.epoch;
 	message.mtu = path->mtu;
 	message.longest = path->received;
-	if (probe_message_put(&message, watch->key, bytes))
+	if (MESSAGE_SIGN(
+		bytes, PROBE_MESSAGE_BYTES, watch->key, PACKET_PROBE, &message))
 		peer_socket_send(&watch->socket, message.link, to, bytes,
 		    message.is_echo ? PROBE_MESSAGE_BYTES
 				    : message.size - header_bytes(to));
@@ -449,7 +408,10 @@ probes_handle(struct link_watch *watch, const struct ip *from,
 	struct probe_message message;
 	unsigned index;
 
-	if (!probe_message_get(bytes, nbytes, watch->key, &message))
+	/* Padding follows the signed bytes. */
+	if (nbytes < PROBE_MESSAGE_BYTES ||
+	    !MESSAGE_VERIFY(
+		bytes, PROBE_MESSAGE_BYTES, watch->key, PACKET_PROBE, &message))
 		return false;
 	index = config_index(config, message.sender);
 	if (index >= heartbeats->nnodes ||

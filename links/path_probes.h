@@ -43,14 +43,6 @@ struct probe_message {
 	unsigned longest;
 };
 
-/* Returns false if a value does not fit, or if OpenSSL fails. */
-bool probe_message_put(const struct probe_message *message,
-    const uint8_t key[SHA256_BYTES], uint8_t ret_bytes[PROBE_MESSAGE_BYTES]);
-
-/* Returns false unless the bytes begin with a header with a valid HMAC. */
-bool probe_message_get(const void *bytes, size_t nbytes,
-    const uint8_t key[SHA256_BYTES], struct probe_message *ret_message);
-
 /*
  * A path_mtu measures the longest packet that reaches one address of another
  * node.

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * part_code.h - the packets by which gaussha report fetches each other node's
- * part of the report. Since 0.5.0.
+ * part of the report.
  */
 #ifndef PROTOCOL_PART_CODE_H
 #define PROTOCOL_PART_CODE_H
@@ -12,14 +12,11 @@
 
 #include "lib/why.h"
 
-struct wire_packet;
-
 /*
  * The most bytes of a file in one packet. It is small, so that a transfer does
  * not delay the keepers' other packets.
  */
 #define PART_CODE_PIECE_MAX 16000
-#define PART_CODE_MAX       16384
 
 enum part_code_kind {
 	/* Asks all keepers to collect their node's part. */
@@ -43,13 +40,5 @@ struct part_message {
 	unsigned char bytes[PART_CODE_PIECE_MAX];
 	struct why why; /* for PART_CODE_FAILED */
 };
-
-/* Returns the size of the packet, or 0 if it does not fit. */
-size_t part_code_put(unsigned char *buf, size_t size, const char *database,
-    const struct part_message *message);
-
-/* Returns false if the packet is invalid or of another kind. */
-bool part_code_get(
-    const struct wire_packet *packet, struct part_message *ret_message);
 
 #endif

@@ -9,6 +9,7 @@
 
 #include "cpg/group.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 
 #define POLL_MS 100
 /* The pause between pieces. It limits a transfer to 5 MB/s, which leaves
@@ -41,10 +42,11 @@ on_message(void *context, uint32_t nodeid, const void *bytes, size_t nbytes)
 	    wire_open(bytes, nbytes, &packet) != WIRE_GOOD)
 		return;
 	if (transfer->input != NULL && packet.kind == PART_CODE_PIECE)
-		transfer->has_input = part_code_get(&packet, transfer->input);
+		transfer->has_input =
+		    MESSAGE_GET(&packet, PACKET_PART, transfer->input);
 	else
 		transfer->has_message =
-		    part_code_get(&packet, &transfer->message);
+		    MESSAGE_GET(&packet, PACKET_PART, &transfer->message);
 }
 
 bool
@@ -106,8 +108,9 @@ static bool
 send_message(struct part_transfer *transfer, const struct part_message *message,
     struct moment deadline, struct why *why)
 {
-	static unsigned char buf[PART_CODE_MAX];
-	size_t n = part_code_put(buf, sizeof(buf), WIRE_NO_DATABASE, message);
+	static unsigned char buf[MESSAGE_BYTES_MAX];
+	size_t n = MESSAGE_PUT(
+	    buf, sizeof(buf), WIRE_NO_DATABASE, PACKET_PART, message);
 	enum group_sent sent;
 
 	while ((sent = group_send(transfer->group, buf, n)) == GROUP_LATER)

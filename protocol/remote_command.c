@@ -7,44 +7,12 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "cpg/silent_keeper.h"
 #include "lib/run.h"
 #include "lib/why.h"
-#include "lib/wire.h"
 
 #define OUTPUT_MAX ((size_t)4 * 1024 * 1024)
 
 #define CHECK_MS 120000
-
-/*
- * The call is appended to the packet SILENT_KEEPER_KIND_HERE, by which a keeper
- * shows that it is alive. Older keepers ignore the extra data, but would log a
- * new kind of packet as unreadable.
- */
-size_t
-remote_command_put(
-    unsigned char *buf, size_t size, const struct remote_call *call)
-{
-	struct wire_out out =
-	    wire_begin(buf, size, SILENT_KEEPER_KIND_HERE, WIRE_NO_DATABASE);
-
-	wire_put(&out, call->node, 4);
-	wire_put(&out, call->id, 4);
-	wire_put(&out, call->command, 4);
-	return wire_end(&out);
-}
-
-bool
-remote_command_get(
-    const struct wire_packet *packet, struct remote_call *ret_call)
-{
-	struct wire_in in = packet->in;
-
-	ret_call->node = (uint32_t)wire_get(&in, 4);
-	ret_call->id = (uint32_t)wire_get(&in, 4);
-	ret_call->command = (uint32_t)wire_get(&in, 4);
-	return packet->kind == SILENT_KEEPER_KIND_HERE && wire_is_read(&in);
-}
 
 int64_t
 remote_command_timeout_ms(uint32_t command)

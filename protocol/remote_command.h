@@ -16,7 +16,6 @@
 #include <stdint.h>
 
 struct why;
-struct wire_packet;
 
 /*
  * Nodes with different GaussHA versions exchange these numbers, so they must
@@ -60,14 +59,6 @@ struct remote_call {
 	uint32_t id;
 	uint32_t node, command;
 };
-
-/* Returns the size of the packet, or 0 if it does not fit. */
-size_t remote_command_put(
-    unsigned char *buf, size_t size, const struct remote_call *call);
-
-/* Returns false if the packet is invalid or of another kind. */
-bool remote_command_get(
-    const struct wire_packet *packet, struct remote_call *ret_call);
 
 /* Returns 0 if the command is unknown. */
 int64_t remote_command_timeout_ms(uint32_t command);

@@ -86,16 +86,6 @@ bool peer_message_lists(const struct peer_message_nodes *nodes, uint32_t id);
 bool peer_message_key(
     const void *secret, size_t nsecret, uint8_t ret_key[SHA256_BYTES]);
 
-/*
- * Encodes and signs the message. Returns its length, or 0 if it does not fit.
- */
-size_t peer_message_put(const struct peer_message *message,
-    const uint8_t key[SHA256_BYTES], uint8_t ret_bytes[PEER_MESSAGE_BYTES_MAX]);
-
-/* Returns false unless the bytes are a complete message with a valid HMAC. */
-bool peer_message_get(const void *bytes, size_t nbytes,
-    const uint8_t key[SHA256_BYTES], struct peer_message *ret_message);
-
 struct peer_message_epoch {
 	/* Identifies a run of the sender's daemon; 0: unused entry. */
 	uint64_t epoch;

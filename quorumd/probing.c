@@ -7,6 +7,7 @@
 
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "protocol/messages.h"
 #include "quorumd/decide_device.h"
 #include "quorumd/ether.h"
 #include "quorumd/peer_message.h"
@@ -132,8 +133,8 @@ handle_message(struct quorumd *quorumd, const struct ip *from,
 	struct peer_message message;
 	unsigned index;
 
-	if (!peer_message_get(
-		bytes, nbytes, quorumd->probing.key.bytes, &message))
+	if (!MESSAGE_VERIFY(bytes, nbytes, quorumd->probing.key.bytes,
+		PACKET_VOTE, &message))
 		return;
 	index = config_index(&facts->config, message.sender);
 	if (index == VOTE_NODES_MAX || index == find_self(facts) ||
@@ -431,7 +432,8 @@ send_to_peers(struct quorumd *quorumd, struct peer_message *message,
 	message->epoch = quorumd->facts.epoch;
 	message->counter = ++probing->counter;
 	message->way = way;
-	n = peer_message_put(message, probing->key.bytes, bytes);
+	n = MESSAGE_SIGN(bytes, PEER_MESSAGE_BYTES_MAX, probing->key.bytes,
+	    PACKET_VOTE, message);
 	if (n == 0)
 		return;
 	for (unsigned i = 0; i < config_count(config); i++)

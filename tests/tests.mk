@@ -75,7 +75,7 @@ $(BUILD)/later/gausshad: $(BUILD)/tests/compat/later.o $(BUILD)/keeper/dispatch/
 SIM := $(wildcard tests/simulators/sim/*.c) cpg/partition.c gauss/lsn.c keeper/core/promotion/decide_loss.c \
     keeper/core/promotion/decide_promotion.c keeper/core/promotion/promotion.c \
     keeper/core/record/decide_view.c keeper/core/record/electors.c keeper/core/record/record.c \
-    keeper/core/record/rule.c keeper/services/store/rule_shape.c keeper/core/record/view.c \
+    keeper/core/record/rule.c keeper/core/record/view.c \
     keeper/core/region/decide_region.c keeper/core/sync/decide_build.c \
     keeper/core/promotion/decide_refusal.c keeper/core/sync/decide_sync_names.c \
     keeper/core/sync/rule_change.c lib/phrase.c lib/why.c
@@ -87,13 +87,11 @@ $(BUILD)/sim: $(SIM:%.c=$(BUILD)/small/%.o) tests/simulators/sim/seams.flags
 
 # What the same parts cost with 32 nodes: build/scale, a table.  The linker takes
 # what it needs from these files; the other folders do not depend on the bounds.
-SCALE := cpg/partition.c keeper/services/group/message_code.c keeper/features/pacemaker/decide_score.c \
-    keeper/services/group/peers.c keeper/services/group/report.c keeper/services/group/report_code.c \
+SCALE := cpg/partition.c protocol/messages.c keeper/features/pacemaker/decide_score.c \
+    keeper/services/group/peers.c keeper/services/group/report.c protocol/report_code.c \
     keeper/services/group/reach.c keeper/services/group/wal_progress.c keeper/core/record/decide_view.c \
     keeper/core/record/electors.c keeper/core/record/record.c keeper/core/record/rule.c \
-    keeper/core/record/view.c keeper/services/store/rule_shape.c keeper/services/store/record_code.c \
-    keeper/services/store/store.c keeper/services/store/history.c keeper/services/store/history_code.c \
-    keeper/services/store/loss_cause.c keeper/services/store/fencings.c \
+    keeper/core/record/view.c keeper/services/store/history.c \
     $(wildcard keeper/core/promotion/decide_*.c) keeper/features/handover/decide_forecast.c \
     keeper/core/region/decide_region.c
 $(BUILD)/large/%.o: %.c
@@ -111,7 +109,7 @@ dashboard-plot: deps-lab
 # Five keepers that change of whom a majority is counted.
 ELECTORSIM := $(wildcard tests/simulators/electorsim/*.c) cpg/partition.c keeper/core/record/decide_view.c \
     keeper/core/record/electors.c keeper/core/record/record.c keeper/core/record/rule.c \
-    keeper/services/store/rule_shape.c keeper/core/record/view.c lib/phrase.c lib/why.c
+    keeper/core/record/view.c lib/phrase.c lib/why.c
 $(BUILD)/electors/%.o: %.c tests/simulators/electorsim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/simulators/electorsim/bounds.flags -c $< -o $@

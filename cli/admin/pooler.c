@@ -26,6 +26,7 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 #include "protocol/client.h"
+#include "protocol/messages.h"
 
 /*
  * Limits on the time since the command's last heartbeat. After TAKE_OVER_MS the
@@ -179,7 +180,8 @@ on_pause_message(
 	unsigned paused;
 
 	(void)nodeid;
-	if (!pooler_message_get(bytes, nbytes, &paused))
+	if (!fields_decode_bytes(MESSAGE_FORMAT(PACKET_POOLERS, &paused), bytes,
+		nbytes, NULL, &paused))
 		return;
 	pause->nmessages++;
 	pause->resumed |= ~paused;
@@ -210,7 +212,8 @@ static bool
 announce_paused(struct pause *pause, struct why *why)
 {
 	unsigned char buf[WIRE_HEADER + 4];
-	size_t n = pooler_message_put(buf, sizeof(buf), pause->paused);
+	size_t n =
+	    MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_POOLERS, &pause->paused);
 	struct moment deadline = from_now(REPLY_MS);
 	unsigned before = pause->nmessages;
 	bool is_sent = false;

@@ -5,8 +5,6 @@
 
 #include "lib/text.h"
 
-#define KIND_PAUSED 1
-
 static const struct json_row name_rows[] = {
 	JSON_ELEMENT_ROW(pooler_name, conninfo),
 };
@@ -39,26 +37,4 @@ pooler_order_of(
 		    ret_order->poolers[ret_order->npoolers++], name->conninfo);
 	}
 	return ret_order->npoolers > 0;
-}
-
-size_t
-pooler_message_put(unsigned char *buf, size_t size, unsigned paused)
-{
-	struct wire_out out =
-	    wire_begin(buf, size, KIND_PAUSED, WIRE_NO_DATABASE);
-
-	wire_put(&out, paused, 4);
-	return wire_end(&out);
-}
-
-bool
-pooler_message_get(const void *bytes, size_t nbytes, unsigned *ret_paused)
-{
-	struct wire_packet packet;
-
-	if (wire_open(bytes, nbytes, &packet) != WIRE_GOOD ||
-	    packet.kind != KIND_PAUSED)
-		return false;
-	*ret_paused = (unsigned)wire_get(&packet.in, 4);
-	return wire_is_read(&packet.in);
 }

@@ -34,10 +34,4 @@ struct pooler_order {
 bool pooler_order_of(
     const struct pooler_request *request, struct pooler_order *ret_order);
 
-/* The only message in the process group is a bit mask of the poolers that may
- * be paused, indexed like pooler_order.poolers.  pooler_message_put() returns
- * its size. */
-size_t pooler_message_put(unsigned char *buf, size_t size, unsigned paused);
-bool pooler_message_get(const void *bytes, size_t nbytes, unsigned *ret_paused);
-
 #endif

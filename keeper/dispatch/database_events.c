@@ -19,6 +19,7 @@
 #include "keeper/services/database/observer.h"
 #include "keeper/services/store/history.h"
 #include "lib/text.h"
+#include "protocol/messages.h"
 
 /* For this long after the loss of a primary, each keeper polls its standby's
  * WAL position at a short interval. */
@@ -126,11 +127,11 @@ database_events_on_report(
 
 void
 database_events_on_call(struct database *database, uint32_t sender,
-    unsigned kind, const struct message_call *call, struct moment now)
+    enum packet_id kind, const struct message_call *call, struct moment now)
 {
 	uint32_t number;
 
-	if (kind == MESSAGE_CODE_OVER) {
+	if (kind == PACKET_OVER) {
 		upstream_on_over(database, sender, call);
 		promotion_run_on_over(database, sender, call, now);
 		upstream_tick(database, now);

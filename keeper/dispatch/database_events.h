@@ -9,6 +9,7 @@
 #define KEEPER_DISPATCH_DATABASE_EVENTS_H
 
 #include "keeper/database.h"
+#include "protocol/messages.h"
 
 struct keeper;
 
@@ -33,7 +34,7 @@ void database_events_on_written(
 void database_events_on_report(
     struct database *database, const struct report *report, struct moment now);
 void database_events_on_call(struct database *database, uint32_t sender,
-    unsigned kind, const struct message_call *call, struct moment now);
+    enum packet_id kind, const struct message_call *call, struct moment now);
 void database_events_on_promotion(struct database *database,
     const struct promotion_entry *entry, struct moment now);
 void database_events_on_switchover(struct database *database,

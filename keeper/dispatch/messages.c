@@ -10,20 +10,8 @@
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_list.h"
 #include "lib/log.h"
-#include "protocol/part_code.h"
 
 /* Detection of keepers that send no messages. */
-
-static void
-send_liveness(
-    struct keeper *keeper, enum silent_keeper_notice kind, uint32_t node)
-{
-	unsigned char buf[128];
-	size_t n = silent_keeper_put(buf, sizeof(buf), kind, node);
-
-	if (n > 0)
-		(void)connection_send(keeper, buf, n);
-}
 
 void
 messages_on_group(struct keeper *keeper, uint32_t self,
@@ -47,7 +35,7 @@ messages_check_silence(struct keeper *keeper, struct moment now)
 	if (mute == 0 || databases_at(keeper, 0) == NULL)
 		return;
 	silent_keeper_on_message(&keeper->silent_keeper, mute, now);
-	send_liveness(keeper, SILENT_KEEPER_MUTE, mute);
+	(void)CONNECTION_SEND(keeper, PACKET_MUTE, &mute);
 }
 
 /*
@@ -63,185 +51,90 @@ exclude_silent_keeper(struct keeper *keeper, uint32_t node)
 	    node);
 	connection_exclude(keeper, node, true);
 	if (node == connection_nodeid(keeper))
-		send_liveness(keeper, SILENT_KEEPER_HERE, node);
+		(void)CONNECTION_SEND(keeper, PACKET_HERE, &node);
 }
 
 static bool
-on_liveness(struct keeper *keeper, uint32_t sender,
+on_mute(struct keeper *keeper, uint32_t sender,
     const struct wire_packet *packet, struct moment now)
 {
-	uint32_t node = 0;
-	enum silent_keeper_notice notice = silent_keeper_get(packet, &node);
+	uint32_t node;
 
-	if (notice == SILENT_KEEPER_MUTE)
+	if (MESSAGE_GET(packet, PACKET_MUTE, &node))
 		exclude_silent_keeper(keeper, node);
-	else if (notice == SILENT_KEEPER_NONSENSE)
+	else
 		corosync_log_bad_packet(sender, WIRE_GARBAGE, 0, now);
 	return true;
 }
 
-/*
- * Handles a packet of the kind SILENT_KEEPER_KIND_HERE, by which a keeper shows
- * that it responds. The messages of identity.h and remote commands use that
- * kind too, because keepers of older GaussHA versions then skip them silently.
- */
+/* Three messages have the kind of PACKET_HERE. */
 static bool
 on_here(struct keeper *keeper, uint32_t sender,
     const struct wire_packet *packet, struct moment now)
 {
+	uint32_t node;
+
 	return identity_on_packet(keeper, sender, packet) ||
 	       remote_runner_on_packet(keeper, sender, packet, now) ||
-	       on_liveness(keeper, sender, packet, now);
+	       MESSAGE_GET(packet, PACKET_HERE, &node);
 }
 
-/* Messages about a database. */
-
-static bool
-on_view(struct database *database, uint32_t sender,
-    const struct wire_packet *packet, struct moment now)
-{
-	static struct message message;
-
-	if (!message_code_get_message(packet, sender, &message))
-		return false;
-	view_run_on_message(database, &message, now);
-	return true;
-}
-
-static bool
-on_report(struct database *database, uint32_t sender,
-    const struct wire_packet *packet, struct moment now)
-{
-	struct report report;
-
-	if (!message_code_get_report(packet, sender, &report))
-		return false;
-	database_events_on_report(database, &report, now);
-	return true;
-}
-
-static bool
-on_call(struct database *database, uint32_t sender,
-    const struct wire_packet *packet, struct moment now)
-{
-	struct message_call call;
-
-	if (!message_code_get_call(packet, &call))
-		return false;
-	database_events_on_call(database, sender, packet->kind, &call, now);
-	return true;
-}
-
-static bool
-on_promotion(struct database *database, uint32_t sender,
-    const struct wire_packet *packet, struct moment now)
-{
-	struct promotion_entry entry;
-
-	(void)sender;
-	if (!message_code_get_promotion(packet, &entry))
-		return false;
-	database_events_on_promotion(database, &entry, now);
-	return true;
-}
-
-static bool
-on_switchover(struct database *database, uint32_t sender,
-    const struct wire_packet *packet, struct moment now)
-{
-	struct switchover_message switchover;
-
-	(void)sender;
-	if (!message_code_get_switchover(packet, &switchover))
-		return false;
-	database_events_on_switchover(database, &switchover, now);
-	return true;
-}
-
-static bool
-on_task(struct database *database, uint32_t sender,
-    const struct wire_packet *packet, struct moment now)
-{
-	struct task_message task;
-
-	(void)sender;
-	if (!message_code_get_task(packet, &task))
-		return false;
-	standby_task_on_message(database, &task, now);
-	return true;
-}
-
-static bool
-on_new_peer(struct database *database, uint32_t sender,
-    const struct wire_packet *packet, struct moment now)
-{
-	struct new_peer_message peer;
-
-	(void)sender;
-	if (!message_code_get_peer(packet, &peer))
-		return false;
-	peer_readdress_on_message(database, &peer, now);
-	return true;
-}
-
-static bool
-on_settings(struct database *database, uint32_t sender,
-    const struct wire_packet *packet, struct moment now)
-{
-	static struct primary_settings settings;
-
-	if (!settings_code_get(packet, &settings))
-		return false;
-	settings_exchange_on_message(database, sender, &settings, now);
-	return true;
-}
-
-static bool
-on_close_order(struct database *database, uint32_t sender,
-    const struct wire_packet *packet, struct moment now)
-{
-	struct close_order order;
-
-	(void)sender;
-	if (!close_order_get(packet, &order))
-		return false;
-	database_events_on_order(database, &order, now);
-	return true;
-}
-
-#define WITH_ELECTORS(kind) (MESSAGE_CODE_ELECTORS + (kind))
-
-/*
- * All messages between keepers, by the kind of their packet. A message is about
- * the nodes or about one database. Its handler returns false if it is invalid.
- */
-static const struct message_handler {
-	bool (*of_node)(struct keeper *keeper, uint32_t sender,
-	    const struct wire_packet *packet, struct moment now);
-	bool (*of_database)(struct database *database, uint32_t sender,
-	    const struct wire_packet *packet, struct moment now);
-} handlers[] = {
-	[MESSAGE_GREETING... MESSAGE_STORED] = { .of_database = on_view },
-	[MESSAGE_CODE_REPORT] = { .of_database = on_report },
-	[MESSAGE_CODE_REFUSE] = { .of_database = on_call },
-	[MESSAGE_CODE_OVER] = { .of_database = on_call },
-	[MESSAGE_CODE_HISTORY] = { .of_database = on_promotion },
-	[MESSAGE_CODE_SWITCHOVER] = { .of_database = on_switchover },
-	[MESSAGE_CODE_TASK] = { .of_database = on_task },
-	[MESSAGE_CODE_PEER] = { .of_database = on_new_peer },
-	[MESSAGE_CODE_SETTINGS] = { .of_database = on_settings },
-	[MESSAGE_CODE_CLOSE] = { .of_database = on_close_order },
-	[SILENT_KEEPER_KIND_MUTE] = { .of_node = on_liveness },
-	[SILENT_KEEPER_KIND_HERE] = { .of_node = on_here },
-	[LEASE_CODE_KIND] = { .of_node = node_lease_on_packet },
-	[FENCE_CODE_KIND] = { .of_node = fence_on_packet },
-	[FENCINGS_KIND] = { .of_node = fencing_history_on_packet },
-	[ADDRESS_CONFLICT_CODE_KIND] = { .of_node =
-					     address_conflict_on_packet },
-	[PART_CODE_COLLECT] = { .of_node = remote_part_on_packet },
-	[WITH_ELECTORS(MESSAGE_GREETING)... WITH_ELECTORS(
-	    MESSAGE_STORED)] = { .of_database = on_view },
+/* The messages about the nodes. A handler returns false for an invalid one. */
+static bool (*const node_handlers[PACKET_IDS])(struct keeper *keeper,
+    uint32_t sender, const struct wire_packet *packet, struct moment now) = {
+	[PACKET_MUTE] = on_mute,
+	[PACKET_HERE] = on_here,
+	[PACKET_BEAT] = node_lease_on_packet,
+	[PACKET_FENCE] = fence_on_packet,
+	[PACKET_FENCING] = fencing_history_on_packet,
+	[PACKET_ADDRESS] = address_conflict_on_packet,
+	[PACKET_PART] = remote_part_on_packet,
 };
+
+/* The messages about a database. Returns false for an invalid one. */
+static bool
+on_database(struct database *database, uint32_t sender, enum packet_id id,
+    const struct wire_packet *packet, struct moment now)
+{
+	static union {
+		struct message view;
+		struct report report;
+		struct message_call call;
+		struct promotion_entry promotion;
+		struct switchover_message switchover;
+		struct task_message task;
+		struct new_peer_message peer;
+		struct primary_settings settings;
+		struct close_order order;
+	} as;
+
+	if (message_rows[id].format.size > sizeof(as) ||
+	    !fields_decode(&message_rows[id].format, packet, &as))
+		return false;
+	if (id == PACKET_VIEW) {
+		as.view.sender = sender;
+		view_run_on_message(database, &as.view, now);
+	} else if (id == PACKET_REPORT) {
+		as.report.node = sender;
+		database_events_on_report(database, &as.report, now);
+	} else if (id == PACKET_REFUSE || id == PACKET_OVER) {
+		database_events_on_call(database, sender, id, &as.call, now);
+	} else if (id == PACKET_PROMOTION) {
+		database_events_on_promotion(database, &as.promotion, now);
+	} else if (id == PACKET_SWITCHOVER) {
+		database_events_on_switchover(database, &as.switchover, now);
+	} else if (id == PACKET_TASK) {
+		standby_task_on_message(database, &as.task, now);
+	} else if (id == PACKET_NEW_PEER) {
+		peer_readdress_on_message(database, &as.peer, now);
+	} else if (id == PACKET_SETTINGS) {
+		settings_exchange_on_message(
+		    database, sender, &as.settings, now);
+	} else if (id == PACKET_CLOSE) {
+		database_events_on_order(database, &as.order, now);
+	}
+	return true;
+}
 
 /* Returns false if the packet is invalid. A packet about a new database is
  * dropped if this keeper already has DATABASES_MAX databases. */
@@ -249,21 +142,19 @@ static bool
 dispatch_packet(struct keeper *keeper, uint32_t sender,
     const struct wire_packet *packet, struct moment now)
 {
-	struct message_handler handler = { NULL, NULL };
+	enum packet_id id = message_identify(packet);
+	bool is_of_nodes = id < PACKET_IDS && node_handlers[id] != NULL;
 	struct database *database;
 
-	if (packet->kind < sizeof(handlers) / sizeof(handlers[0]))
-		handler = handlers[packet->kind];
-	if ((handler.of_node == NULL || packet->kind == FENCINGS_KIND) &&
+	if ((!is_of_nodes || id == PACKET_FENCING) &&
 	    identity_ignores(keeper, sender))
 		return true;
-	if (handler.of_node != NULL &&
-	    handler.of_node(keeper, sender, packet, now))
-		return true;
+	if (is_of_nodes)
+		return node_handlers[id](keeper, sender, packet, now);
 	database = databases_add(keeper, packet->database, now);
 	return database == NULL ||
-	       (handler.of_database != NULL &&
-		   handler.of_database(database, sender, packet, now));
+	       (id < PACKET_IDS &&
+		   on_database(database, sender, id, packet, now));
 }
 
 static void

@@ -15,9 +15,10 @@
 
 #include "keeper/core/record/view.h"
 #include "keeper/features/pacemaker/decide_score.h"
-#include "keeper/services/group/message_code.h"
+#include "keeper/services/database/database_send.h"
 #include "keeper/services/group/peers.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 
 #define NDATABASES 50
 #define NREPORTS   2000
@@ -192,7 +193,7 @@ cost_of_report(unsigned nnodes)
 {
 	static struct peers peers;
 	static struct record record;
-	static unsigned char bytes[MESSAGE_CODE_MAX];
+	static unsigned char bytes[MESSAGE_BYTES_MAX];
 	struct moment at = { 1000 };
 	uint32_t nodes[PARTITION_NODES_MAX];
 	double begun;
@@ -206,13 +207,15 @@ cost_of_report(unsigned nnodes)
 	begun = now_us();
 	for (unsigned i = 0; i < NREPORTS; i++) {
 		struct report report = report_of(i % nnodes + 1, nnodes);
-		size_t size = message_code_put_report(
-		    bytes, sizeof(bytes), "db", &report);
+		size_t size = MESSAGE_PUT(
+		    bytes, sizeof(bytes), "db", PACKET_REPORT, &report);
 		struct wire_packet packet;
 
 		if (wire_open(bytes, size, &packet) != WIRE_GOOD ||
-		    !message_code_get_report(&packet, report.node, &report) ||
-		    !peers_post(&peers, &report, at))
+		    !MESSAGE_GET(&packet, PACKET_REPORT, &report))
+			fail("a report is not read");
+		report.node = i % nnodes + 1;
+		if (!peers_post(&peers, &report, at))
 			fail("a report is not read");
 		if (decide_score(&facts, name_of).score != SCORE_READY)
 			fail("another score than expected");

@@ -24,11 +24,12 @@
 #include "keeper/features/fencing/fence.h"
 #include "keeper/features/history/cause_watch.h"
 #include "keeper/features/tcp/tcp_transfer.h"
-#include "keeper/services/group/message_code.h"
+#include "keeper/services/database/database_send.h"
 #include "keeper/services/store/fencings.h"
 #include "keeper/services/store/store.h"
 #include "links/link_message.h"
 #include "links/path_probes.h"
+#include "protocol/messages.h"
 #include "protocol/request.h"
 #include "quorumd/peer_message.h"
 #include "tests/compat/samples_nodes.h"
@@ -85,7 +86,7 @@ sample_message(unsigned char *buf, enum message_kind kind)
 		.seq = 3,
 		.greeting = { .promise = 11, .counts = true, .blank = true },
 		.record = sample_record() };
-	return message_code_put_message(buf, SAMPLE_MAX, "db", &message);
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_VIEW, &message);
 }
 
 /* Since 0.4.0: the record names the nodes of which a view needs a majority. */
@@ -109,19 +110,59 @@ write_elected(unsigned char *buf)
 		.view = 12,
 		.seq = 3,
 		.record = sample_elected_record() };
-	return message_code_put_message(buf, SAMPLE_MAX, "db", &message);
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_VIEW, &message);
 }
 
 static size_t
-repeat_message(const unsigned char *bytes, size_t n, unsigned char *buf)
+repeat_as(
+    enum packet_id id, const struct wire_packet *packet, unsigned char *buf)
 {
-	static struct message message;
+	static max_align_t value[4096];
+	const struct field_format *format = &message_rows[id].format;
+
+	return id < PACKET_IDS && fields_decode(format, packet, value)
+		   ? fields_encode(
+			 format, buf, SAMPLE_MAX, packet->database, value)
+		   : 0;
+}
+
+static size_t
+repeat_packet(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
 	struct wire_packet packet;
 
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       message_code_get_message(&packet, 2, &message)
-		   ? message_code_put_message(
-			 buf, SAMPLE_MAX, packet.database, &message)
+	return wire_open(bytes, n, &packet) == WIRE_GOOD
+		   ? repeat_as(message_identify(&packet), &packet, buf)
+		   : 0;
+}
+
+static size_t
+repeat_command(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct wire_packet packet;
+
+	return wire_open(bytes, n, &packet) == WIRE_GOOD
+		   ? repeat_as(PACKET_COMMAND, &packet, buf)
+		   : 0;
+}
+
+static size_t
+repeat_introduction(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct wire_packet packet;
+
+	return wire_open(bytes, n, &packet) == WIRE_GOOD
+		   ? repeat_as(PACKET_INTRODUCTION, &packet, buf)
+		   : 0;
+}
+
+static size_t
+repeat_pooler_message(const unsigned char *bytes, size_t n, unsigned char *buf)
+{
+	struct wire_packet packet;
+
+	return wire_open(bytes, n, &packet) == WIRE_GOOD
+		   ? repeat_as(PACKET_POOLERS, &packet, buf)
 		   : 0;
 }
 
@@ -189,7 +230,8 @@ static const struct report sample_report = { .counter = 99,
 static size_t
 write_report(unsigned char *buf)
 {
-	return message_code_put_report(buf, SAMPLE_MAX, "db", &sample_report);
+	return MESSAGE_PUT(
+	    buf, SAMPLE_MAX, "db", PACKET_REPORT, &sample_report);
 }
 
 /* With what is sent since 0.3.0, 0.4.0 and 0.4.2. */
@@ -225,8 +267,8 @@ sample_larger_report(void)
 static size_t
 write_larger_report(unsigned char *buf)
 {
-	return message_code_put_report(
-	    buf, SAMPLE_MAX, "db", sample_larger_report());
+	return MESSAGE_PUT(
+	    buf, SAMPLE_MAX, "db", PACKET_REPORT, sample_larger_report());
 }
 
 /* With what is sent since 0.5.0. */
@@ -252,20 +294,7 @@ write_access_report(unsigned char *buf)
 	report->max_lag_bytes = 1048576;
 	report->lsn_age_ms = 250;
 	report->region = 11;
-	return message_code_put_report(buf, SAMPLE_MAX, "db", report);
-}
-
-static size_t
-repeat_report(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	static struct report report;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       message_code_get_report(&packet, 2, &report)
-		   ? message_code_put_report(
-			 buf, SAMPLE_MAX, packet.database, &report)
-		   : 0;
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_REPORT, report);
 }
 
 static size_t
@@ -273,8 +302,7 @@ write_refuse(unsigned char *buf)
 {
 	const struct message_call call = { 5, 12, 41 };
 
-	return message_code_put_call(
-	    buf, SAMPLE_MAX, "db", MESSAGE_CODE_REFUSE, &call);
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_REFUSE, &call);
 }
 
 static size_t
@@ -282,21 +310,7 @@ write_over(unsigned char *buf)
 {
 	const struct message_call call = { 5, 12, 41 };
 
-	return message_code_put_call(
-	    buf, SAMPLE_MAX, "db", MESSAGE_CODE_OVER, &call);
-}
-
-static size_t
-repeat_call(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct message_call call;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       message_code_get_call(&packet, &call)
-		   ? message_code_put_call(buf, SAMPLE_MAX, packet.database,
-			 (enum message_code_kind)packet.kind, &call)
-		   : 0;
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_OVER, &call);
 }
 
 static const struct promotion_entry sample_promotions[] = {
@@ -318,21 +332,8 @@ static const struct promotion_entry sample_promotions[] = {
 static size_t
 write_promotion(unsigned char *buf)
 {
-	return message_code_put_promotion(
-	    buf, SAMPLE_MAX, "db", &sample_promotions[1]);
-}
-
-static size_t
-repeat_promotion(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct promotion_entry entry;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       message_code_get_promotion(&packet, &entry)
-		   ? message_code_put_promotion(
-			 buf, SAMPLE_MAX, packet.database, &entry)
-		   : 0;
+	return MESSAGE_PUT(
+	    buf, SAMPLE_MAX, "db", PACKET_PROMOTION, &sample_promotions[1]);
 }
 
 static size_t
@@ -342,20 +343,7 @@ write_switchover(unsigned char *buf)
 		.node = 3, .is_forced = true, .for_ms = 30000
 	};
 
-	return message_code_put_switchover(buf, SAMPLE_MAX, "db", &wish);
-}
-
-static size_t
-repeat_switchover(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct switchover_message wish;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       message_code_get_switchover(&packet, &wish)
-		   ? message_code_put_switchover(
-			 buf, SAMPLE_MAX, packet.database, &wish)
-		   : 0;
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_SWITCHOVER, &wish);
 }
 
 /* The cause is sent since 0.3.0. */
@@ -366,7 +354,7 @@ write_reasoned_switchover(unsigned char *buf)
 		.node = 3, .for_ms = 30000, .cause = "gaussha switchover"
 	};
 
-	return message_code_put_switchover(buf, SAMPLE_MAX, "db", &wish);
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_SWITCHOVER, &wish);
 }
 
 static size_t
@@ -376,20 +364,7 @@ write_task(unsigned char *buf)
 		.node = 3, .task = 1, .source = 2, .for_ms = 30000
 	};
 
-	return message_code_put_task(buf, SAMPLE_MAX, "db", &task);
-}
-
-static size_t
-repeat_task(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct task_message task;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       message_code_get_task(&packet, &task)
-		   ? message_code_put_task(
-			 buf, SAMPLE_MAX, packet.database, &task)
-		   : 0;
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_TASK, &task);
 }
 
 static size_t
@@ -397,20 +372,7 @@ write_peer(unsigned char *buf)
 {
 	const struct new_peer_message peer = { "10.0.0.2", "10.0.0.9" };
 
-	return message_code_put_peer(buf, SAMPLE_MAX, "db", &peer);
-}
-
-static size_t
-repeat_peer(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct new_peer_message peer;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       message_code_get_peer(&packet, &peer)
-		   ? message_code_put_peer(
-			 buf, SAMPLE_MAX, packet.database, &peer)
-		   : 0;
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_NEW_PEER, &peer);
 }
 
 /* By the key that a corosync key of "secret" makes. */
@@ -439,7 +401,8 @@ write_link(unsigned char *buf)
 	uint8_t key[SHA256_BYTES];
 
 	link_message_key("secret", 6, key);
-	return link_message_put(&message, key, buf);
+	return MESSAGE_SIGN(
+	    buf, LINK_MESSAGE_BYTES_MAX, key, PACKET_LINK, &message);
 }
 
 /* Since 0.5.0: a reply to a question. */
@@ -456,7 +419,8 @@ write_numbered_link(unsigned char *buf)
 	uint8_t key[SHA256_BYTES];
 
 	link_message_key("secret", 6, key);
-	return link_message_put(&message, key, buf);
+	return MESSAGE_SIGN(
+	    buf, LINK_MESSAGE_BYTES_MAX, key, PACKET_LINK, &message);
 }
 
 static size_t
@@ -470,7 +434,8 @@ write_narrow_link(unsigned char *buf)
 	uint8_t key[SHA256_BYTES];
 
 	link_message_key("secret", 6, key);
-	return link_message_put(&message, key, buf);
+	return MESSAGE_SIGN(
+	    buf, LINK_MESSAGE_BYTES_MAX, key, PACKET_LINK, &message);
 }
 
 static size_t
@@ -480,7 +445,9 @@ write_path_probe(unsigned char *buf)
 		9000 };
 	const uint8_t key[SHA256_BYTES] = { 7 };
 
-	return probe_message_put(&echo, key, buf) ? PROBE_MESSAGE_BYTES : 0;
+	return MESSAGE_SIGN(buf, PROBE_MESSAGE_BYTES, key, PACKET_PROBE, &echo)
+		   ? PROBE_MESSAGE_BYTES
+		   : 0;
 }
 
 static size_t
@@ -489,8 +456,11 @@ repeat_path_probe(const unsigned char *bytes, size_t n, unsigned char *buf)
 	const uint8_t key[SHA256_BYTES] = { 7 };
 	struct probe_message message;
 
-	return probe_message_get(bytes, n, key, &message) &&
-		       probe_message_put(&message, key, buf)
+	return n >= PROBE_MESSAGE_BYTES &&
+		       MESSAGE_VERIFY(bytes, PROBE_MESSAGE_BYTES, key,
+			   PACKET_PROBE, &message) &&
+		       MESSAGE_SIGN(buf, PROBE_MESSAGE_BYTES, key, PACKET_PROBE,
+			   &message)
 		   ? PROBE_MESSAGE_BYTES
 		   : 0;
 }
@@ -548,8 +518,9 @@ repeat_link(const unsigned char *bytes, size_t n, unsigned char *buf)
 	uint8_t key[SHA256_BYTES];
 
 	link_message_key("secret", 6, key);
-	return link_message_get(bytes, n, key, &message)
-		   ? link_message_put(&message, key, buf)
+	return MESSAGE_VERIFY(bytes, n, key, PACKET_LINK, &message)
+		   ? MESSAGE_SIGN(buf, LINK_MESSAGE_BYTES_MAX, key, PACKET_LINK,
+			 &message)
 		   : 0;
 }
 
@@ -566,7 +537,7 @@ write_beat(unsigned char *buf)
 		.nechoes = 2,
 		.echoes = { { 1, 5, 6, 7 }, { 3, 0, 0, 4000 } } };
 
-	return lease_code_put(buf, SAMPLE_MAX, &beat);
+	return MESSAGE_PUT(buf, SAMPLE_MAX, NULL, PACKET_BEAT, &beat);
 }
 
 /* Since 0.5.0: node 2 returns its lease (fencing/lease.h). */
@@ -578,19 +549,7 @@ write_returning_beat(unsigned char *buf)
 		.nechoes = 1,
 		.echoes = { { .node = 2, .epoch = 77 } } };
 
-	return lease_code_put(buf, SAMPLE_MAX, &beat);
-}
-
-static size_t
-repeat_beat(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct lease_beat beat;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       lease_code_get(&packet, &beat)
-		   ? lease_code_put(buf, SAMPLE_MAX, &beat)
-		   : 0;
+	return MESSAGE_PUT(buf, SAMPLE_MAX, NULL, PACKET_BEAT, &beat);
 }
 
 static size_t
@@ -602,19 +561,7 @@ write_fence(unsigned char *buf)
 		.action = FENCE_ISOLATE,
 		.reply = FENCE_SAYS_HARMLESS };
 
-	return fence_code_put(buf, SAMPLE_MAX, &message);
-}
-
-static size_t
-repeat_fence(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct fence_message message;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       fence_code_get(&packet, &message)
-		   ? fence_code_put(buf, SAMPLE_MAX, &message)
-		   : 0;
+	return MESSAGE_PUT(buf, SAMPLE_MAX, NULL, PACKET_FENCE, &message);
 }
 
 static const struct fencing sample_fencings[] = {
@@ -625,19 +572,8 @@ static const struct fencing sample_fencings[] = {
 static size_t
 write_fencing(unsigned char *buf)
 {
-	return fencings_put_packet(buf, SAMPLE_MAX, &sample_fencings[0]);
-}
-
-static size_t
-repeat_fencing(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct fencing entry;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       fencings_get_packet(&packet, &entry)
-		   ? fencings_put_packet(buf, SAMPLE_MAX, &entry)
-		   : 0;
+	return MESSAGE_PUT(
+	    buf, SAMPLE_MAX, NULL, PACKET_FENCING, &sample_fencings[0]);
 }
 
 static size_t
@@ -645,19 +581,7 @@ write_claim(unsigned char *buf)
 {
 	const struct address_conflict_message message = { true, "192.0.2.1" };
 
-	return address_conflict_code_put(buf, SAMPLE_MAX, &message);
-}
-
-static size_t
-repeat_claim(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct address_conflict_message message;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       address_conflict_code_get(&packet, &message)
-		   ? address_conflict_code_put(buf, SAMPLE_MAX, &message)
-		   : 0;
+	return MESSAGE_PUT(buf, SAMPLE_MAX, NULL, PACKET_ADDRESS, &message);
 }
 
 /* By the key that a corosync key of "secret" makes. */
@@ -684,7 +608,8 @@ write_peer_message(unsigned char *buf)
 	uint8_t key[SHA256_BYTES];
 
 	peer_message_key("secret", 6, key);
-	return peer_message_put(&word, key, buf);
+	return MESSAGE_SIGN(
+	    buf, PEER_MESSAGE_BYTES_MAX, key, PACKET_VOTE, &word);
 }
 
 static size_t
@@ -694,8 +619,9 @@ repeat_peer_message(const unsigned char *bytes, size_t n, unsigned char *buf)
 	uint8_t key[SHA256_BYTES];
 
 	peer_message_key("secret", 6, key);
-	return peer_message_get(bytes, n, key, &word)
-		   ? peer_message_put(&word, key, buf)
+	return MESSAGE_VERIFY(bytes, n, key, PACKET_VOTE, &word)
+		   ? MESSAGE_SIGN(
+			 buf, PEER_MESSAGE_BYTES_MAX, key, PACKET_VOTE, &word)
 		   : 0;
 }
 
@@ -832,7 +758,7 @@ write_service_report(unsigned char *buf)
 	struct wire_packet packet;
 
 	if (wire_open(buf, write_access_report(buf), &packet) != WIRE_GOOD ||
-	    !message_code_get_report(&packet, 2, &report))
+	    !MESSAGE_GET(&packet, PACKET_REPORT, &report))
 		return 0;
 	report.access.regions = 77;
 	report.acknowledged.bytes = 0x3000148;
@@ -848,7 +774,7 @@ write_service_report(unsigned char *buf)
 	strcpy(report.fullest, "/wal");
 	report.survey.has_kept_copy = true;
 	report.survey.conf_mark = 4711;
-	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_REPORT, &report);
 }
 
 /* Since 0.7.0. */
@@ -859,7 +785,7 @@ write_limits_report(unsigned char *buf)
 
 	report->defect = (struct defect){ DEFECT_LIMITS, "n2 has only 256" };
 	report->limits.locks_followed = 512;
-	return message_code_put_report(buf, SAMPLE_MAX, "db", report);
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_REPORT, report);
 }
 
 static size_t
@@ -874,7 +800,8 @@ write_awaiting_link(unsigned char *buf)
 	uint8_t key[SHA256_BYTES];
 
 	link_message_key("secret", 6, key);
-	return link_message_put(&message, key, buf);
+	return MESSAGE_SIGN(
+	    buf, LINK_MESSAGE_BYTES_MAX, key, PACKET_LINK, &message);
 }
 
 /* Since 0.7.0. The file db.fallback is the beginning of this one. */
@@ -919,7 +846,7 @@ write_fallback_report(unsigned char *buf)
 		.has_more = true,
 		.fallback = sample_untried.notice };
 
-	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_REPORT, &report);
 }
 
 static size_t
@@ -929,7 +856,7 @@ write_replay_report(unsigned char *buf)
 		.name = "n2", .has_more = true, .replayed = { 0x5001EA0 }
 	};
 
-	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_REPORT, &report);
 }
 
 static size_t
@@ -951,7 +878,7 @@ write_ending_report(unsigned char *buf)
 		.name = "n2", .has_more = true, .ending = ENDING_RESET
 	};
 
-	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_REPORT, &report);
 }
 
 static const struct symptoms sample_symptoms = {
@@ -984,7 +911,7 @@ write_symptoms_report(unsigned char *buf)
 		.name = "n2", .has_more = true, .symptoms = sample_symptoms
 	};
 
-	return message_code_put_report(buf, SAMPLE_MAX, "db", &report);
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_REPORT, &report);
 }
 
 static size_t
@@ -1012,45 +939,44 @@ repeat_param(const unsigned char *bytes, size_t n, unsigned char *buf)
 }
 
 static const struct sample samples[] = {
-	{ "greeting.packet", write_greeting, repeat_message },
-	{ "promise.packet", write_promise, repeat_message },
-	{ "installed.packet", write_installed, repeat_message },
-	{ "update.packet", write_update, repeat_message },
-	{ "stored.packet", write_stored, repeat_message },
-	{ "report.packet", write_report, repeat_report },
-	{ "refuse.packet", write_refuse, repeat_call },
-	{ "over.packet", write_over, repeat_call },
-	{ "promotion.packet", write_promotion, repeat_promotion },
-	{ "wish.packet", write_switchover, repeat_switchover },
-	{ "beat.packet", write_beat, repeat_beat },
-	{ "fence.packet", write_fence, repeat_fence },
-	{ "fencing.packet", write_fencing, repeat_fencing },
-	{ "claim.packet", write_claim, repeat_claim },
+	{ "greeting.packet", write_greeting, repeat_packet },
+	{ "promise.packet", write_promise, repeat_packet },
+	{ "installed.packet", write_installed, repeat_packet },
+	{ "update.packet", write_update, repeat_packet },
+	{ "stored.packet", write_stored, repeat_packet },
+	{ "report.packet", write_report, repeat_packet },
+	{ "refuse.packet", write_refuse, repeat_packet },
+	{ "over.packet", write_over, repeat_packet },
+	{ "promotion.packet", write_promotion, repeat_packet },
+	{ "wish.packet", write_switchover, repeat_packet },
+	{ "beat.packet", write_beat, repeat_packet },
+	{ "fence.packet", write_fence, repeat_packet },
+	{ "fencing.packet", write_fencing, repeat_packet },
+	{ "claim.packet", write_claim, repeat_packet },
 	{ "witness.packet", write_peer_message, repeat_peer_message },
 	{ "db.record", write_record, repeat_record },
 	{ "db.history", write_history, repeat_history },
 	{ "db.told", write_told, repeat_told },
 	{ "fencings", write_fencings, repeat_fencings },
-	{ "elected.packet", write_elected, repeat_message },
-	{ "larger-report.packet", write_larger_report, repeat_report },
-	{ "reasoned-wish.packet", write_reasoned_switchover,
-	    repeat_switchover },
-	{ "task.packet", write_task, repeat_task },
-	{ "peer.packet", write_peer, repeat_peer },
+	{ "elected.packet", write_elected, repeat_packet },
+	{ "larger-report.packet", write_larger_report, repeat_packet },
+	{ "reasoned-wish.packet", write_reasoned_switchover, repeat_packet },
+	{ "task.packet", write_task, repeat_packet },
+	{ "peer.packet", write_peer, repeat_packet },
 	{ "link.packet", write_link, repeat_link },
 	{ "elected.record", write_elected_record, repeat_record },
 	{ "numbered-link.packet", write_numbered_link, repeat_link },
-	{ "access-report.packet", write_access_report, repeat_report },
-	{ "returning-beat.packet", write_returning_beat, repeat_beat },
-	{ "close.packet", write_close, repeat_close },
-	{ "settings.packet", write_settings, repeat_settings },
-	{ "settings-request.packet", write_settings_request, repeat_settings },
-	{ "collect.packet", write_collect, repeat_part },
-	{ "want.packet", write_want, repeat_part },
-	{ "piece.packet", write_piece, repeat_part },
-	{ "failed.packet", write_failed, repeat_part },
-	{ "mute.packet", write_mute, repeat_silence },
-	{ "here.packet", write_here, repeat_silence },
+	{ "access-report.packet", write_access_report, repeat_packet },
+	{ "returning-beat.packet", write_returning_beat, repeat_packet },
+	{ "close.packet", write_close, repeat_packet },
+	{ "settings.packet", write_settings, repeat_packet },
+	{ "settings-request.packet", write_settings_request, repeat_packet },
+	{ "collect.packet", write_collect, repeat_packet },
+	{ "want.packet", write_want, repeat_packet },
+	{ "piece.packet", write_piece, repeat_packet },
+	{ "failed.packet", write_failed, repeat_packet },
+	{ "mute.packet", write_mute, repeat_packet },
+	{ "here.packet", write_here, repeat_packet },
 	{ "local-access", write_access, repeat_access },
 	{ "region.record", write_region_record, repeat_record },
 	{ "paused.record", write_paused_record, repeat_record },
@@ -1062,11 +988,11 @@ static const struct sample samples[] = {
 	{ "signed-region.notice", write_signed_notice, repeat_signed_notice },
 	{ "narrow-link.packet", write_narrow_link, repeat_link },
 	{ "path-probe.packet", write_path_probe, repeat_path_probe },
-	{ "service-report.packet", write_service_report, repeat_report },
+	{ "service-report.packet", write_service_report, repeat_packet },
 	{ "awaiting-link.packet", write_awaiting_link, repeat_link },
-	{ "region-close.packet", write_region_close, repeat_close },
+	{ "region-close.packet", write_region_close, repeat_packet },
 	{ "region-access", write_region_access, repeat_access },
-	{ "settings-piece.packet", write_settings_piece, repeat_settings },
+	{ "settings-piece.packet", write_settings_piece, repeat_packet },
 	{ "command.packet", write_command, repeat_command },
 	{ "db.watermark", write_watermark, repeat_watermark },
 	{ "tablespaces.last-run", write_tablespaces, repeat_last_run },
@@ -1077,16 +1003,16 @@ static const struct sample samples[] = {
 	{ "request.envelope", write_request_envelope, repeat_request_envelope },
 	{ "reply.envelope", write_reply_envelope, repeat_reply_envelope },
 	{ "pooler.packet", write_pooler_message, repeat_pooler_message },
-	{ "limits-report.packet", write_limits_report, repeat_report },
+	{ "limits-report.packet", write_limits_report, repeat_packet },
 	{ "connections-192.0.2.1", write_connections, repeat_connections },
 	{ "connections.packet", write_connections_piece,
 	    repeat_connections_piece },
 	{ "db.untried", write_untried, repeat_untried },
-	{ "fallback-report.packet", write_fallback_report, repeat_report },
+	{ "fallback-report.packet", write_fallback_report, repeat_packet },
 	{ "db.params", write_param, repeat_param },
 	{ "deferred.state", write_deferred_state, repeat_state },
 	{ "repair.state", write_repair_state, repeat_state },
-	{ "replay-report.packet", write_replay_report, repeat_report },
+	{ "replay-report.packet", write_replay_report, repeat_packet },
 	{ "roster", write_roster, repeat_roster },
 	{ "introduction.packet", write_introduction, repeat_introduction },
 	{ "identified-link.packet", write_identified_link, repeat_link },
@@ -1095,9 +1021,9 @@ static const struct sample samples[] = {
 	{ "identified.watermark", write_identified_watermark,
 	    repeat_watermark },
 	{ "db.ending", write_ending, repeat_ending },
-	{ "ending-report.packet", write_ending_report, repeat_report },
+	{ "ending-report.packet", write_ending_report, repeat_packet },
 	{ "db.monitor-note", write_note, repeat_note },
-	{ "symptoms-report.packet", write_symptoms_report, repeat_report },
+	{ "symptoms-report.packet", write_symptoms_report, repeat_packet },
 	{ "backup-config.property", write_backup_config, repeat_backup_config },
 	{ "backup-result.property", write_backup_result, repeat_backup_result },
 	{ "default.change", write_default_change, repeat_default_change },

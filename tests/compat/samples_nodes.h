@@ -17,6 +17,7 @@
 #include "keeper/features/nodes/identity.h"
 #include "keeper/services/store/store.h"
 #include "links/link_message.h"
+#include "protocol/messages.h"
 #include "protocol/part_code.h"
 #include "protocol/remote_command.h"
 #include "quorumd/peer_message.h"
@@ -29,20 +30,7 @@ write_close(unsigned char *buf)
 		.port = 15400,
 		.owner = "omm" };
 
-	return close_order_put(buf, STORE_BYTES_MAX, "db", &order);
-}
-
-static size_t
-repeat_close(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct close_order order;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       close_order_get(&packet, &order)
-		   ? close_order_put(
-			 buf, STORE_BYTES_MAX, packet.database, &order)
-		   : 0;
+	return MESSAGE_PUT(buf, STORE_BYTES_MAX, "db", PACKET_CLOSE, &order);
 }
 
 static size_t
@@ -106,7 +94,8 @@ write_settings(unsigned char *buf)
 		.hba =
 		    "local all all trust\nhost all omm 10.0.0.1/32 trust\n" };
 
-	return settings_code_put(buf, STORE_BYTES_MAX, "db", &settings);
+	return MESSAGE_PUT(
+	    buf, STORE_BYTES_MAX, "db", PACKET_SETTINGS, &settings);
 }
 
 static size_t
@@ -114,20 +103,7 @@ write_settings_request(unsigned char *buf)
 {
 	static const struct primary_settings none;
 
-	return settings_code_put(buf, STORE_BYTES_MAX, "db", &none);
-}
-
-static size_t
-repeat_settings(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	static struct primary_settings settings;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       settings_code_get(&packet, &settings)
-		   ? settings_code_put(
-			 buf, STORE_BYTES_MAX, packet.database, &settings)
-		   : 0;
+	return MESSAGE_PUT(buf, STORE_BYTES_MAX, "db", PACKET_SETTINGS, &none);
 }
 
 static size_t
@@ -138,7 +114,7 @@ write_collect(unsigned char *buf)
 		.from_s = 1700000000,
 		.to_s = 1700000600 };
 
-	return part_code_put(buf, STORE_BYTES_MAX, "db", &message);
+	return MESSAGE_PUT(buf, STORE_BYTES_MAX, "db", PACKET_PART, &message);
 }
 
 static size_t
@@ -147,7 +123,7 @@ write_want(unsigned char *buf)
 	static const struct part_message message = { .kind = PART_CODE_WANT,
 		.offset = 16000 };
 
-	return part_code_put(buf, STORE_BYTES_MAX, "db", &message);
+	return MESSAGE_PUT(buf, STORE_BYTES_MAX, "db", PACKET_PART, &message);
 }
 
 static size_t
@@ -159,7 +135,7 @@ write_piece(unsigned char *buf)
 		.nbytes = 4,
 		.bytes = { 0x1f, 0x8b, 0, 8 } };
 
-	return part_code_put(buf, STORE_BYTES_MAX, "db", &message);
+	return MESSAGE_PUT(buf, STORE_BYTES_MAX, "db", PACKET_PART, &message);
 }
 
 static size_t
@@ -168,47 +144,21 @@ write_failed(unsigned char *buf)
 	static const struct part_message message = { .kind = PART_CODE_FAILED,
 		.why = { "the disk is full" } };
 
-	return part_code_put(buf, STORE_BYTES_MAX, "db", &message);
-}
-
-static size_t
-repeat_part(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	static struct part_message message;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       part_code_get(&packet, &message)
-		   ? part_code_put(
-			 buf, STORE_BYTES_MAX, packet.database, &message)
-		   : 0;
+	return MESSAGE_PUT(buf, STORE_BYTES_MAX, "db", PACKET_PART, &message);
 }
 
 static size_t
 write_mute(unsigned char *buf)
 {
-	return silent_keeper_put(buf, STORE_BYTES_MAX, SILENT_KEEPER_MUTE, 3);
+	return MESSAGE_PUT(
+	    buf, STORE_BYTES_MAX, NULL, PACKET_MUTE, &(uint32_t){ 3 });
 }
 
 static size_t
 write_here(unsigned char *buf)
 {
-	return silent_keeper_put(buf, STORE_BYTES_MAX, SILENT_KEEPER_HERE, 3);
-}
-
-static size_t
-repeat_silence(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	enum silent_keeper_notice word;
-	struct wire_packet packet;
-	uint32_t node;
-
-	if (wire_open(bytes, n, &packet) != WIRE_GOOD)
-		return 0;
-	word = silent_keeper_get(&packet, &node);
-	return word == SILENT_KEEPER_MUTE || word == SILENT_KEEPER_HERE
-		   ? silent_keeper_put(buf, STORE_BYTES_MAX, word, node)
-		   : 0;
+	return MESSAGE_PUT(
+	    buf, STORE_BYTES_MAX, NULL, PACKET_HERE, &(uint32_t){ 3 });
 }
 
 /* The rest is since 0.6.0. */
@@ -224,7 +174,7 @@ write_region_close(unsigned char *buf)
 		.replication_access = "nodes 10.0.9.0/24",
 		.regions = "north=10.0.1.11 south=10.0.2.11" };
 
-	return close_order_put(buf, STORE_BYTES_MAX, "db", &order);
+	return MESSAGE_PUT(buf, STORE_BYTES_MAX, "db", PACKET_CLOSE, &order);
 }
 
 static size_t
@@ -252,7 +202,8 @@ write_settings_piece(unsigned char *buf)
 		.piece = {
 		    PIECE_TEXT, 12287, 12300, 20, 77, "port = 15400\n" } };
 
-	return settings_code_put(buf, STORE_BYTES_MAX, "db", &settings);
+	return MESSAGE_PUT(
+	    buf, STORE_BYTES_MAX, "db", PACKET_SETTINGS, &settings);
 }
 
 static size_t
@@ -260,19 +211,7 @@ write_command(unsigned char *buf)
 {
 	const struct remote_call call = { 77, 3, 5 };
 
-	return remote_command_put(buf, STORE_BYTES_MAX, &call);
-}
-
-static size_t
-repeat_command(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct remote_call call;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       remote_command_get(&packet, &call)
-		   ? remote_command_put(buf, STORE_BYTES_MAX, &call)
-		   : 0;
+	return MESSAGE_PUT(buf, STORE_BYTES_MAX, NULL, PACKET_COMMAND, &call);
 }
 
 static size_t
@@ -337,21 +276,8 @@ repeat_roster(const unsigned char *bytes, size_t n, unsigned char *buf)
 static size_t
 write_introduction(unsigned char *buf)
 {
-	return identity_put_introduction(
-	    buf, STORE_BYTES_MAX, &sample_introduction);
-}
-
-static size_t
-repeat_introduction(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	struct introduction introduction;
-	struct wire_packet packet;
-
-	return wire_open(bytes, n, &packet) == WIRE_GOOD &&
-		       identity_get_introduction(&packet, &introduction)
-		   ? identity_put_introduction(
-			 buf, STORE_BYTES_MAX, &introduction)
-		   : 0;
+	return MESSAGE_PUT(buf, STORE_BYTES_MAX, NULL, PACKET_INTRODUCTION,
+	    &sample_introduction);
 }
 
 static size_t
@@ -364,7 +290,8 @@ write_identified_link(unsigned char *buf)
 	uint8_t key[SHA256_BYTES];
 
 	link_message_key("secret", 6, key);
-	return link_message_put(&message, key, buf);
+	return MESSAGE_SIGN(
+	    buf, LINK_MESSAGE_BYTES_MAX, key, PACKET_LINK, &message);
 }
 
 static size_t
@@ -377,7 +304,8 @@ write_identified_peer_message(unsigned char *buf)
 	uint8_t key[SHA256_BYTES];
 
 	peer_message_key("secret", 6, key);
-	return peer_message_put(&message, key, buf);
+	return MESSAGE_SIGN(
+	    buf, PEER_MESSAGE_BYTES_MAX, key, PACKET_VOTE, &message);
 }
 
 #endif

@@ -26,6 +26,7 @@
 #include "keeper/services/store/store.h"
 #include "lib/why.h"
 #include "protocol/backup_state.h"
+#include "protocol/messages.h"
 
 /* Returns a NUL-terminated copy, which the next call overwrites. */
 static char *
@@ -161,7 +162,7 @@ write_loss(unsigned char *buf)
 {
 	const struct loss loss = { .bytes = 8192, .unreported_ms = 1500 };
 
-	loss_cause_write(&loss, (char *)buf);
+	history_write_loss(&loss, (char *)buf);
 	return strlen((char *)buf);
 }
 
@@ -170,9 +171,9 @@ repeat_loss(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	struct loss loss;
 
-	if (!loss_cause_read(sample_text(bytes, n), &loss))
+	if (!history_read_loss(sample_text(bytes, n), &loss))
 		return 0;
-	loss_cause_write(&loss, (char *)buf);
+	history_write_loss(&loss, (char *)buf);
 	return strlen((char *)buf);
 }
 
@@ -280,17 +281,8 @@ repeat_reply_envelope(const unsigned char *bytes, size_t n, unsigned char *buf)
 static size_t
 write_pooler_message(unsigned char *buf)
 {
-	return pooler_message_put(buf, STORE_BYTES_MAX, 2);
-}
-
-static size_t
-repeat_pooler_message(const unsigned char *bytes, size_t n, unsigned char *buf)
-{
-	unsigned paused;
-
-	return pooler_message_get(bytes, n, &paused)
-		   ? pooler_message_put(buf, STORE_BYTES_MAX, paused)
-		   : 0;
+	return MESSAGE_PUT(
+	    buf, STORE_BYTES_MAX, NULL, PACKET_POOLERS, &(uint32_t){ 2 });
 }
 
 /* In a data directory: gaussha.restored. */

@@ -14,10 +14,10 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 	/* Random bytes would hardly ever get past the fixed words. */
 	memset(cause, 0, sizeof(cause));
-	loss_cause_write(&loss, cause);
+	history_write_loss(&loss, cause);
 	for (size_t i = 0; i + 1 < size; i += 2)
 		cause[data[i] % (sizeof(cause) - 1)] = (char)data[i + 1];
-	if (loss_cause_read(cause, &loss) &&
+	if (history_read_loss(cause, &loss) &&
 	    (loss.unreported_ms < 0 || loss.bytes > INT64_MAX))
 		abort();
 	return 0;

@@ -5,8 +5,9 @@
 #include <string.h>
 
 #include "keeper/features/access/settings_exchange.h"
-#include "keeper/services/group/message_code.h"
+#include "keeper/services/database/database_send.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -20,10 +21,12 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	files.nreceived = 0;
 	while (size > 0 && data[0] < size) {
 		size_t n = data[0];
-		struct wire_packet packet = { .kind = MESSAGE_CODE_SETTINGS,
-			.in = { data + 1, n, 0, true } };
+		struct wire_packet packet = {
+			.kind = message_rows[PACKET_SETTINGS].format.kind,
+			.in = { data + 1, n, 0, true }
+		};
 
-		if (settings_code_get(&packet, &settings) &&
+		if (MESSAGE_GET(&packet, PACKET_SETTINGS, &settings) &&
 		    primary_settings_collect(&files, &settings) &&
 		    (strlen(files.conf) >= sizeof(files.conf) ||
 			strlen(files.hba) >= sizeof(files.hba)))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "links/path_probes.h"
 
+#include "protocol/messages.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -30,14 +31,15 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	struct probe_message message;
 	struct path_mtu path = { 0 };
 
-	(void)probe_message_get(data, size, key, &message);
 	for (size_t at = 0; at + SIGNED_BYTES <= size; at += SIGNED_BYTES) {
 		memcpy(bytes, data + at, SIGNED_BYTES);
 		sha256_hmac(key, sizeof(key), bytes, SIGNED_BYTES,
 		    bytes + SIGNED_BYTES);
-		if (!probe_message_get(bytes, sizeof(bytes), key, &message))
+		if (!MESSAGE_VERIFY(
+			bytes, sizeof(bytes), key, PACKET_PROBE, &message))
 			continue;
-		if (!probe_message_put(&message, key, again) ||
+		if (!MESSAGE_SIGN(again, PROBE_MESSAGE_BYTES, key, PACKET_PROBE,
+			&message) ||
 		    memcmp(bytes, again, sizeof(bytes)) != 0)
 			abort();
 		measure(&path, &message);

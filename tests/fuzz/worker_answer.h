@@ -15,10 +15,11 @@
 #include <unistd.h>
 
 #include "cpg/corosync_worker.h"
-#include "keeper/services/group/message_code.h"
+#include "keeper/services/database/database_send.h"
 #include "keeper/services/sql/db_worker.h"
 #include "lib/wire.h"
 #include "links/link_worker.h"
+#include "protocol/messages.h"
 
 #define WORKER_ANSWER_ID 1
 
@@ -91,7 +92,7 @@ worker_answer_fill(
 static inline void
 worker_answer_report(const struct db_worker_answer *answer)
 {
-	static unsigned char bytes[MESSAGE_CODE_MAX];
+	static unsigned char bytes[MESSAGE_BYTES_MAX];
 	struct report report = { .node = 1, .has_more = true }, same;
 	struct wire_packet packet;
 	size_t n;
@@ -103,9 +104,9 @@ worker_answer_report(const struct db_worker_answer *answer)
 	worker_answer_fill(&answer->seen, &report);
 	report.percent = answer->percent;
 	report.survey = answer->survey;
-	n = message_code_put_report(bytes, sizeof(bytes), "db", &report);
+	n = MESSAGE_PUT(bytes, sizeof(bytes), "db", PACKET_REPORT, &report);
 	if (n == 0 || wire_open(bytes, n, &packet) != WIRE_GOOD ||
-	    !message_code_get_report(&packet, 1, &same) || !same.has_more ||
+	    !MESSAGE_GET(&packet, PACKET_REPORT, &same) || !same.has_more ||
 	    same.role != report.role || same.detail != report.detail ||
 	    strcmp(same.survey.peers, report.survey.peers) != 0)
 		abort();

@@ -30,6 +30,11 @@ MAY_INCLUDE = {
     "backup/": f"{BASE} cpg/ protocol/ cli/",
 }
 
+# The catalogs of protocol/.  Every folder may include their headers, which need only lib/.
+# Their tables include the structures that they describe, and use only pure functions.
+CATALOGS = ("protocol/messages.h", "protocol/files.h", "protocol/properties.h")
+TABLES = ("protocol/messages.c", "protocol/files.c", "protocol/report_code.c")
+
 # The only files or folders that may include a foreign header.
 LIBRARY_USERS = {
     "libpq-fe.h": "gauss/sessions/libpq.h",
@@ -130,7 +135,9 @@ def read_objects(option, only=None):
 def check_includes():
     for source, header in included('"'):
         folder = next(folder for folder in MAY_INCLUDE if source.startswith(folder))
-        if not header.startswith((folder, *MAY_INCLUDE[folder].split())):
+        if source in CATALOGS:
+            folder = "lib/"
+        if source not in TABLES and not header.startswith((folder, *CATALOGS, *MAY_INCLUDE[folder].split())):
             yield f"{source}: {folder} may not include {header}"
 
 
@@ -274,7 +281,8 @@ def find_impurities(is_entry, is_exempt=lambda symbol, section: False):
 
 def check_purity():
     """A decision reaches no system call, clock, log or variable, by whatever calls."""
-    return find_impurities(lambda symbol, source: symbol.startswith("decide_") or "/decide_" in source)
+    return find_impurities(lambda symbol, source: symbol.startswith("decide_") or "/decide_" in source
+                           or source in TABLES)
 
 
 def check_boundary():

@@ -14,65 +14,8 @@
 #include "lib/loop.h"
 #include "lib/own_files.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "protocol/registry.h"
-
-size_t
-lease_code_put(unsigned char *buf, size_t size, const struct lease_beat *beat)
-{
-	struct wire_out out =
-	    wire_begin(buf, size, LEASE_CODE_KIND, WIRE_NO_DATABASE);
-
-	wire_put(&out, beat->epoch, 8);
-	wire_put(&out, beat->number, 8);
-	wire_put(&out, beat->lease_ms, 4);
-	wire_put(&out, beat->blind_ms, 4);
-	wire_put(&out, beat->is_urgent, 1);
-	wire_put(&out, beat->nhashes, 1);
-	for (unsigned i = 0; i < beat->nhashes; i++)
-		wire_put(&out, beat->hashes[i], 4);
-	wire_put(&out, beat->nechoes, 1);
-	for (unsigned i = 0; i < beat->nechoes; i++) {
-		wire_put(&out, beat->echoes[i].node, 4);
-		wire_put(&out, beat->echoes[i].epoch, 8);
-		wire_put(&out, beat->echoes[i].number, 8);
-		wire_put(&out, beat->echoes[i].left_ms, 4);
-	}
-	return wire_end(&out);
-}
-
-static void
-get_echo(struct wire_in *in, struct lease_echo *ret_echo)
-{
-	ret_echo->node = (uint32_t)wire_get(in, 4);
-	ret_echo->epoch = wire_get(in, 8);
-	ret_echo->number = wire_get(in, 8);
-	ret_echo->left_ms = (uint32_t)wire_get(in, 4);
-}
-
-bool
-lease_code_get(const struct wire_packet *packet, struct lease_beat *ret_beat)
-{
-	struct wire_in in = packet->in;
-	struct lease_beat beat = { 0 };
-
-	if (packet->kind != LEASE_CODE_KIND)
-		return false;
-	beat.epoch = wire_get(&in, 8);
-	beat.number = wire_get(&in, 8);
-	beat.lease_ms = (uint32_t)wire_get(&in, 4);
-	beat.blind_ms = (uint32_t)wire_get(&in, 4);
-	beat.is_urgent = wire_get_upto(&in, 1, 1) != 0;
-	beat.nhashes = wire_get_upto(&in, 1, LEASE_HASHES_MAX);
-	for (unsigned i = 0; i < beat.nhashes; i++)
-		beat.hashes[i] = (uint32_t)wire_get(&in, 4);
-	beat.nechoes = wire_get_upto(&in, 1, LEASE_ECHOES_MAX);
-	for (unsigned i = 0; i < beat.nechoes; i++)
-		get_echo(&in, &beat.echoes[i]);
-	if (!wire_is_read(&in))
-		return false;
-	*ret_beat = beat;
-	return true;
-}
 
 /*
  * A keeper requests a lease for this long after its start, even if it knows of
@@ -134,16 +77,12 @@ static void
 send_beat(struct keeper *keeper, struct moment now)
 {
 	struct node_lease *state = &keeper->node_lease;
-	unsigned char buf[LEASE_CODE_MAX];
 	struct lease_beat beat;
-	size_t n;
 
 	if (state->group.nnodes == 0 || !lease_next(&state->lease, now, &beat))
 		return;
 	store_promise(keeper);
-	n = lease_code_put(buf, sizeof(buf), &beat);
-	if (n > 0)
-		(void)connection_send(keeper, buf, n);
+	(void)CONNECTION_SEND(keeper, PACKET_BEAT, &beat);
 }
 
 static bool
@@ -612,7 +551,7 @@ node_lease_on_packet(struct keeper *keeper, uint32_t sender,
 {
 	struct lease_beat beat;
 
-	if (!lease_code_get(packet, &beat))
+	if (!MESSAGE_GET(packet, PACKET_BEAT, &beat))
 		return false;
 	lease_on_beat(&keeper->node_lease.lease, sender, &beat, now);
 	addresses_note_recent(keeper, beat.hashes, beat.nhashes, now);

@@ -26,26 +26,7 @@
 #include "lib/loop.h"
 
 struct keeper;
-struct lease_beat;
 struct wire_packet;
-
-/* The packet format of a lease request. */
-
-/*
- * The packet kind of a lease request. It follows the kinds in silent_keeper.h.
- */
-#define LEASE_CODE_KIND 34
-#define LEASE_CODE_MAX  1024
-
-/* Encodes the request. Returns its length, or 0 if it does not fit into buf. */
-size_t lease_code_put(
-    unsigned char *buf, size_t size, const struct lease_beat *beat);
-
-/*
- * Decodes a request. Returns false if the packet is invalid or of another kind.
- */
-bool lease_code_get(
-    const struct wire_packet *packet, struct lease_beat *ret_beat);
 
 /* The state of node_lease.c. */
 struct node_lease {

@@ -11,7 +11,7 @@
 #define KEEPER_CORE_PROMOTION_DECIDE_LOSS_H
 
 #include "keeper/core/promotion/candidate.h"
-#include "keeper/services/store/loss_cause.h"
+#include "keeper/services/store/history.h"
 
 struct why;
 

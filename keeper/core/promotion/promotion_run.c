@@ -18,6 +18,7 @@
 #include "keeper/services/database/history_run.h"
 #include "lib/log.h"
 #include "lib/text.h"
+#include "protocol/messages.h"
 
 /* How long a candidate waits for the answers of all members. */
 #define ANSWERS_MS   1000
@@ -131,7 +132,7 @@ request_refusals(struct database *database, struct moment now)
 	why_set(
 	    &run->why, "waiting until all databases refuse the old primary");
 	call = call_of(database);
-	if (!database_send_call(database, MESSAGE_CODE_REFUSE, &call))
+	if (!DATABASE_SEND(database, PACKET_REFUSE, &call))
 		handle_event(database, PROMOTION_CUT, now);
 }
 
@@ -206,7 +207,7 @@ enter_possible_loss(struct database *database, struct moment now)
 	if (!history_may_have_lost(&entry))
 		return;
 	database->promotion_run.entered_s = entry.when_s;
-	database_send_promotion(database, &entry);
+	(void)DATABASE_SEND(database, PACKET_PROMOTION, &entry);
 	history_run_add(database, &entry, now);
 }
 
@@ -268,7 +269,7 @@ send_over(struct database *database)
 {
 	struct message_call call = call_of(database);
 
-	(void)database_send_call(database, MESSAGE_CODE_OVER, &call);
+	(void)DATABASE_SEND(database, PACKET_OVER, &call);
 }
 
 static void

@@ -4,7 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "keeper/services/store/rule_shape.h"
+#include "keeper/core/record/rule.h"
 
 int
 record_cmp(const struct record *a, const struct record *b)

@@ -79,7 +79,7 @@ first_commit_on_writable(struct database *database, struct moment now)
 		    (unsigned long long)run->term);
 	log_info("%s: %s", database->name, run->why.text);
 	history_entry_make(database, now, &entry);
-	database_send_promotion(database, &entry);
+	(void)DATABASE_SEND(database, PACKET_PROMOTION, &entry);
 }
 
 bool

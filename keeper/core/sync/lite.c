@@ -9,12 +9,12 @@
 
 #include "gauss/settings/sync_settings.h"
 #include "keeper/core/record/record_update.h"
+#include "keeper/core/record/rule.h"
 #include "keeper/core/sync/decide_sync_names.h"
 #include "keeper/core/sync/syncrep.h"
 #include "keeper/core/sync/syncrep_facts.h"
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_list.h"
-#include "keeper/services/store/rule_shape.h"
 #include "lib/log.h"
 #include "lib/shell_words.h"
 #include "lib/why.h"

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "keeper/core/record/record_update.h"
+#include "keeper/core/record/rule.h"
 #include "keeper/core/sync/decide_build.h"
 #include "keeper/core/sync/decide_sync_names.h"
 #include "keeper/core/sync/decide_sync_set.h"
@@ -15,7 +16,6 @@
 #include "keeper/core/sync/syncrep_facts.h"
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_list.h"
-#include "keeper/services/store/rule_shape.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/why.h"

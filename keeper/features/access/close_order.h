@@ -20,9 +20,6 @@
 struct database;
 struct keeper;
 struct peer;
-struct wire_packet;
-
-#define CLOSE_ORDER_BYTES_MAX 1024
 
 struct close_order {
 	/* The recipient; 0: all nodes, before gaussha create has made the
@@ -39,14 +36,6 @@ struct close_order {
 	char replication_access[REPLICATION_ACCESS_MAX];
 	char regions[REGIONS_TEXT_MAX];
 };
-
-/* Returns the packet's size, or 0 if it does not fit. */
-size_t close_order_put(unsigned char *buf, size_t size, const char *database,
-    const struct close_order *order);
-
-/* Returns false if the packet is of another kind or invalid. */
-bool close_order_get(
-    const struct wire_packet *packet, struct close_order *ret_order);
 
 /* Returns true if the node has reported the rules for this value of
  * local_access, or if that value needs none. */

@@ -490,7 +490,7 @@ peer_readdress_request(
 		    request->new_peer.from, request->new_peer.to);
 	TEXT_COPY(message.from, request->new_peer.from);
 	TEXT_COPY(message.to, request->new_peer.to);
-	if (database_send_peer(database, &message))
+	if (DATABASE_SEND(database, PACKET_NEW_PEER, &message))
 		return true;
 	return why_fail(
 	    why, "cannot notify the other keepers: corosync is not running");

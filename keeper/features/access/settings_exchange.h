@@ -17,20 +17,6 @@
 
 struct database;
 struct primary_settings;
-struct wire_packet;
-
-/*
- * Requests and settings are sent in the same kind of packet.
- */
-
-/* Returns the packet's size, or 0 if it does not fit. If settings->owner is
- * empty, the packet is a request for the primary's settings. */
-size_t settings_code_put(unsigned char *buf, size_t size, const char *database,
-    const struct primary_settings *settings);
-
-/* Returns false if the packet is of another kind or invalid. */
-bool settings_code_get(
-    const struct wire_packet *packet, struct primary_settings *ret_settings);
 
 /*
  * A node that has requested the settings of one database. One request is served

@@ -11,36 +11,8 @@
 #include "keeper/services/group/connection.h"
 #include "lib/text.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "protocol/request.h"
-
-size_t
-address_conflict_code_put(unsigned char *buf, size_t size,
-    const struct address_conflict_message *message)
-{
-	struct wire_out out =
-	    wire_begin(buf, size, ADDRESS_CONFLICT_CODE_KIND, WIRE_NO_DATABASE);
-
-	wire_put(&out, message->is_question, 1);
-	wire_put_text(&out, message->address);
-	return wire_end(&out);
-}
-
-bool
-address_conflict_code_get(const struct wire_packet *packet,
-    struct address_conflict_message *ret_message)
-{
-	struct wire_in in = packet->in;
-	struct address_conflict_message message = { .is_question = false };
-
-	if (packet->kind != ADDRESS_CONFLICT_CODE_KIND)
-		return false;
-	message.is_question = wire_get_upto(&in, 1, 1) != 0;
-	wire_get_text(&in, message.address, sizeof(message.address));
-	if (!wire_is_read(&in) || message.address[0] == '\0')
-		return false;
-	*ret_message = message;
-	return true;
-}
 
 #define ASK_MS 200 /* between two queries to the other nodes */
 /* A reply stays valid for this long. That is longer than the round trip of a
@@ -81,13 +53,9 @@ send_message(struct keeper *keeper, bool is_question, const char *address)
 {
 	struct address_conflict_message message = { .is_question =
 							is_question };
-	unsigned char buf[256];
-	size_t n;
 
 	snprintf(message.address, sizeof(message.address), "%.63s", address);
-	n = address_conflict_code_put(buf, sizeof(buf), &message);
-	if (n > 0)
-		(void)connection_send(keeper, buf, n);
+	(void)CONNECTION_SEND(keeper, PACKET_ADDRESS, &message);
 }
 
 /*
@@ -114,7 +82,7 @@ address_conflict_on_packet(struct keeper *keeper, uint32_t sender,
 	struct address_conflict_message message;
 	struct address_claim *claim;
 
-	if (!address_conflict_code_get(packet, &message))
+	if (!MESSAGE_GET(packet, PACKET_ADDRESS, &message))
 		return false;
 	if (sender == connection_nodeid(keeper))
 		return true;

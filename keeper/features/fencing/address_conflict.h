@@ -33,17 +33,6 @@ struct address_conflict_message {
 	char address[ADDRESS_MAX];
 };
 
-/* The next packet kind after those of fencings.h. */
-#define ADDRESS_CONFLICT_CODE_KIND 37
-
-size_t address_conflict_code_put(unsigned char *buf, size_t size,
-    const struct address_conflict_message *message);
-
-/* Decodes a keeper's message about an address that two nodes have. Returns
- * false if the packet has another kind of message or is invalid. */
-bool address_conflict_code_get(const struct wire_packet *packet,
-    struct address_conflict_message *ret_message);
-
 /* An address that an agent on this node wants, and the other node that has
  * replied that it still has the address. */
 struct address_claim {

@@ -24,43 +24,7 @@
 #include "lib/moment.h"
 #include "lib/text.h"
 #include "lib/wire.h"
-
-size_t
-fence_code_put(
-    unsigned char *buf, size_t size, const struct fence_message *message)
-{
-	struct wire_out out =
-	    wire_begin(buf, size, FENCE_CODE_KIND, WIRE_NO_DATABASE);
-
-	wire_put(&out, message->is_order, 1);
-	wire_put(&out, message->target, 4);
-	wire_put(&out, message->is_insistent, 1);
-	wire_put(&out, message->action, 1);
-	wire_put(&out, message->reply, 1);
-	return wire_end(&out);
-}
-
-bool
-fence_code_get(
-    const struct wire_packet *packet, struct fence_message *ret_message)
-{
-	struct wire_in in = packet->in;
-	struct fence_message message = { 0 };
-
-	if (packet->kind != FENCE_CODE_KIND)
-		return false;
-	message.is_order = wire_get_upto(&in, 1, 1) != 0;
-	message.target = (uint32_t)wire_get(&in, 4);
-	message.is_insistent = wire_get_upto(&in, 1, 1) != 0;
-	message.action =
-	    (enum fence_action)wire_get_upto(&in, 1, FENCE_ISOLATE);
-	message.reply =
-	    (enum fence_response)wire_get_upto(&in, 1, FENCE_SAYS_HARMLESS);
-	if (!wire_is_read(&in))
-		return false;
-	*ret_message = message;
-	return true;
-}
+#include "protocol/messages.h"
 
 /*
  * The next functions find out whether this node is healthy although Pacemaker
@@ -179,16 +143,6 @@ fence_is_target(const struct keeper *keeper)
 	return keeper->fence.is_target;
 }
 
-static void
-send_message(struct keeper *keeper, const struct fence_message *message)
-{
-	unsigned char buf[128];
-	size_t n = fence_code_put(buf, sizeof(buf), message);
-
-	if (n > 0)
-		(void)connection_send(keeper, buf, n);
-}
-
 /* Functions of the node that is fenced. */
 
 static void
@@ -197,7 +151,7 @@ answer_with(struct keeper *keeper, enum fence_response reply, struct moment now)
 	struct fence_message message = { .reply = reply };
 
 	keeper->fence.sent_at = now;
-	send_message(keeper, &message);
+	(void)CONNECTION_SEND(keeper, PACKET_FENCE, &message);
 }
 
 static void
@@ -382,7 +336,7 @@ fence_on_packet(struct keeper *keeper, uint32_t sender,
 	struct fence *fence = &keeper->fence;
 	struct fence_message message;
 
-	if (!fence_code_get(packet, &message))
+	if (!MESSAGE_GET(packet, PACKET_FENCE, &message))
 		return false;
 	if (!message.is_order)
 		on_reply(keeper, sender, message.reply);
@@ -510,7 +464,7 @@ send_order(struct keeper *keeper, struct fence_round *round, uint32_t action,
 	    moment_between_ms(round->ordered, now) < ORDER_MS)
 		return;
 	round->ordered = now;
-	send_message(keeper, &message);
+	(void)CONNECTION_SEND(keeper, PACKET_FENCE, &message);
 }
 
 static void

@@ -37,16 +37,6 @@ struct fence_message {
 	enum fence_response reply;
 };
 
-/* The next packet kind after those of node_lease.h. */
-#define FENCE_CODE_KIND 35
-
-size_t fence_code_put(
-    unsigned char *buf, size_t size, const struct fence_message *message);
-
-/* Returns false if the packet is of another kind or invalid. */
-bool fence_code_get(
-    const struct wire_packet *packet, struct fence_message *ret_message);
-
 /* A fencing that was requested on this node. */
 struct fence_round {
 	uint32_t node; /* 0: unused entry */

@@ -17,6 +17,7 @@
 #include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/fence_events.h"
+#include "protocol/messages.h"
 #include "protocol/qdevice.h"
 
 void
@@ -49,16 +50,6 @@ write_file(struct keeper *keeper)
 	history->is_new = false;
 }
 
-static void
-send_fencing(struct keeper *keeper, const struct fencing *entry)
-{
-	unsigned char buf[1024];
-	size_t n = fencings_put_packet(buf, sizeof(buf), entry);
-
-	if (n > 0)
-		(void)connection_send(keeper, buf, n);
-}
-
 static bool
 add_fencing(struct keeper *keeper, const struct fencing *entry)
 {
@@ -84,7 +75,7 @@ fencing_history_add(struct keeper *keeper, const char *target, const char *by,
 	TEXT_COPY(entry.device, device);
 	TEXT_COPY(entry.proof, proof);
 	if (add_fencing(keeper, &entry))
-		send_fencing(keeper, &entry);
+		(void)CONNECTION_SEND(keeper, PACKET_FENCING, &entry);
 }
 
 /*
@@ -110,7 +101,7 @@ fencing_history_add_event(
 	if (!add_fencing(keeper, &entry))
 		return;
 	log_info("%s was fenced: %s", entry.target, entry.proof);
-	send_fencing(keeper, &entry);
+	(void)CONNECTION_SEND(keeper, PACKET_FENCING, &entry);
 }
 
 void
@@ -125,7 +116,8 @@ fencing_history_on_group(struct keeper *keeper, uint32_t self,
 	if (!is_sender)
 		return;
 	for (unsigned i = 0; i < history->fencings.n; i++)
-		send_fencing(keeper, &history->fencings.entries[i]);
+		(void)CONNECTION_SEND(
+		    keeper, PACKET_FENCING, &history->fencings.entries[i]);
 }
 
 bool
@@ -135,7 +127,7 @@ fencing_history_on_packet(struct keeper *keeper, uint32_t sender,
 	struct fencing entry;
 
 	(void)sender, (void)now;
-	if (!fencings_get_packet(packet, &entry))
+	if (!MESSAGE_GET(packet, PACKET_FENCING, &entry))
 		return false;
 	(void)add_fencing(keeper, &entry);
 	return true;

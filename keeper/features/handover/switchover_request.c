@@ -222,7 +222,7 @@ broadcast_switchover(
 		    is_forced ? SWITCHOVER_FORCED_MS : SWITCHOVER_PLANNED_MS };
 
 	TEXT_COPY(message.cause, cause);
-	return database_send_switchover(database, &message);
+	return DATABASE_SEND(database, PACKET_SWITCHOVER, &message);
 }
 
 enum answer_kind

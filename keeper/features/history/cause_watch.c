@@ -248,7 +248,7 @@ add_to_history(struct database *database, struct moment now)
 	watch->added_at = now;
 	if (decide_cause_addition(&database->history, database->own.name,
 		watch->last_as_primary, &entry))
-		database_send_promotion(database, &entry);
+		(void)DATABASE_SEND(database, PACKET_PROMOTION, &entry);
 }
 
 void

@@ -9,6 +9,7 @@
 #include "keeper/keeper.h"
 #include "keeper/services/store/disk_queue.h"
 #include "lib/log.h"
+#include "protocol/messages.h"
 
 #define PACKET_MAX 1024
 /*
@@ -18,36 +19,6 @@
  * ended when a new group forms.
  */
 #define SERVED_MS 60000
-
-/*
- * An introduction tells the other keepers which cluster this node belongs to.
- * It uses an existing kind of packet, because older keepers would log a new
- * kind as unreadable. They take it for a remote command to node 0, and skip it.
- */
-size_t
-identity_put_introduction(
-    unsigned char *buf, size_t size, const struct introduction *introduction)
-{
-	struct wire_out out =
-	    wire_begin(buf, size, SILENT_KEEPER_KIND_HERE, WIRE_NO_DATABASE);
-
-	wire_put(&out, 0, 4);
-	wire_put(&out, introduction->is_served, 1);
-	roster_put(&out, &introduction->roster);
-	return wire_end(&out);
-}
-
-bool
-identity_get_introduction(
-    const struct wire_packet *packet, struct introduction *ret_introduction)
-{
-	struct wire_in in = packet->in;
-
-	if (packet->kind != SILENT_KEEPER_KIND_HERE || wire_get(&in, 4) != 0)
-		return false;
-	ret_introduction->is_served = wire_get_upto(&in, 1, 1) != 0;
-	return roster_get(&in, &ret_introduction->roster);
-}
 
 /* The files. */
 
@@ -348,8 +319,6 @@ identity_on_group(struct keeper *keeper, uint32_t self,
     const struct partition_group *group, struct moment now)
 {
 	struct identity *identity = &keeper->identity;
-	unsigned char buf[PACKET_MAX];
-	size_t n;
 
 	set_members(identity, group);
 	if (group->nnodes == 0) {
@@ -370,8 +339,7 @@ identity_on_group(struct keeper *keeper, uint32_t self,
 	save_roster(keeper, now);
 	identity->sent = (struct introduction){ identity->roster,
 		moment_is_recent(identity->served_at, SERVED_MS, now) };
-	n = identity_put_introduction(buf, sizeof(buf), &identity->sent);
-	(void)connection_send(keeper, buf, n);
+	(void)CONNECTION_SEND(keeper, PACKET_INTRODUCTION, &identity->sent);
 }
 
 bool
@@ -383,7 +351,7 @@ identity_on_packet(
 	struct introduction other;
 	enum roster_meeting meeting;
 
-	if (!identity_get_introduction(packet, &other))
+	if (!MESSAGE_GET(packet, PACKET_INTRODUCTION, &other))
 		return false;
 	if (i == identity->nmembers || other.roster.node != sender)
 		return true;

@@ -90,9 +90,4 @@ void identity_fill_status(const struct keeper *keeper, struct qdevice *status);
 bool identity_problem(const struct keeper *keeper, struct why *ret_sentence,
     struct why *ret_remedy);
 
-size_t identity_put_introduction(
-    unsigned char *buf, size_t size, const struct introduction *introduction);
-bool identity_get_introduction(
-    const struct wire_packet *packet, struct introduction *ret_introduction);
-
 #endif

@@ -8,6 +8,7 @@
 #include "keeper/core/record/decide_view.h"
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_list.h"
+#include "keeper/services/database/database_send.h"
 #include "keeper/services/group/connection.h"
 #include "lib/log.h"
 #include "lib/loop.h"
@@ -15,6 +16,7 @@
 #include "lib/run.h"
 #include "lib/wire.h"
 #include "lib/worker.h"
+#include "protocol/messages.h"
 #include "protocol/part_transfer.h"
 #include "protocol/remote_command.h"
 
@@ -33,7 +35,6 @@ send_call(
     struct keeper *keeper, const struct remote_call *call, struct why *why)
 {
 	const struct partition_group *members = connection_members(keeper);
-	unsigned char buf[128];
 
 	if (decide_view_has(members, connection_nodeid(keeper)) &&
 	    !decide_view_has(members, call->node)) {
@@ -45,8 +46,7 @@ send_call(
 		    why, "it is off, unreachable, or its cluster is stopped");
 		return REMOTE_OFFLINE;
 	}
-	if (connection_send(
-		keeper, buf, remote_command_put(buf, sizeof(buf), call)))
+	if (CONNECTION_SEND(keeper, PACKET_COMMAND, call))
 		return REMOTE_RUNNING;
 	why_set(why, "the keeper of this node is not connected to corosync");
 	return REMOTE_NOT_SENT;
@@ -132,7 +132,7 @@ remote_runner_on_packet(struct keeper *keeper, uint32_t sender,
 	struct why why;
 
 	(void)now;
-	if (!remote_command_get(packet, &next_call))
+	if (!MESSAGE_GET(packet, PACKET_COMMAND, &next_call))
 		return false;
 	if (next_call.node == connection_nodeid(keeper) &&
 	    !start_child(keeper, &why))
@@ -171,7 +171,6 @@ remote_part_request(
 {
 	static struct part_message message = { .kind = PART_CODE_COLLECT };
 	const struct database *database = databases_at(keeper, 0);
-	unsigned char buf[256];
 
 	message.id = request->parts.id;
 	message.from_s = request->parts.from_s;
@@ -179,8 +178,7 @@ remote_part_request(
 	if (database == NULL)
 		why_set(&answer->why,
 		    "the keeper of this node knows no database yet");
-	else if (!connection_send(keeper, buf,
-		     part_code_put(buf, sizeof(buf), database->name, &message)))
+	else if (!DATABASE_SEND(database, PACKET_PART, &message))
 		why_set(&answer->why,
 		    "the keeper of this node is not connected to corosync");
 	else
@@ -238,7 +236,7 @@ remote_part_on_packet(struct keeper *keeper, uint32_t sender,
 
 	(void)now;
 	if (packet->kind != PART_CODE_COLLECT ||
-	    !part_code_get(packet, &part_order))
+	    !MESSAGE_GET(packet, PACKET_PART, &part_order))
 		return false;
 	if (sender == connection_nodeid(keeper))
 		return true;

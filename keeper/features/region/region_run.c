@@ -306,7 +306,7 @@ give_up_switch(struct database *database, const char *reason)
 
 	log_warning("%s: the switch is given up: %s", database->name, reason);
 	database->region.leaving_until = MOMENT_UNSET;
-	(void)database_send_switchover(database, &message);
+	(void)DATABASE_SEND(database, PACKET_SWITCHOVER, &message);
 }
 
 static void
@@ -492,7 +492,7 @@ begin_switch(struct database *database, struct moment now)
 		return "a switchover is under way";
 	if (region_lag_bytes(&database->region.lag) > SWITCH_LAG_BYTES)
 		return "the other region is too far behind";
-	return database_send_switchover(database, &message)
+	return DATABASE_SEND(database, PACKET_SWITCHOVER, &message)
 		   ? NULL
 		   : "cannot notify the other keepers: corosync is not running";
 }

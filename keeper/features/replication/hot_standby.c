@@ -310,7 +310,7 @@ hot_standby_blockers_tick(struct database *database, struct moment now)
 	if (entry.term > readers->term &&
 	    history_name_readers(&entry, database->registration.node,
 		&readers->last, readers->nended))
-		database_send_promotion(database, &entry);
+		(void)DATABASE_SEND(database, PACKET_PROMOTION, &entry);
 	else
 		readers->nended = 0;
 }

@@ -721,7 +721,7 @@ amend_history(struct database *database, const struct content_verdict *verdict)
 		if (entry.term == verdict->lost_by_term &&
 		    history_name_loss(
 			&entry, database->registration.node, verdict->lost.to))
-			database_send_promotion(database, &entry);
+			(void)DATABASE_SEND(database, PACKET_PROMOTION, &entry);
 	}
 }
 

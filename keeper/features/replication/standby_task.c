@@ -191,7 +191,7 @@ standby_task_request(struct database *database, const struct request *request,
 	message.node = peer->node;
 	message.source = facts.from.is_named ? source->node : 0;
 	/* Every keeper receives it in standby_task_on_message(). */
-	if (database_send_task(database, &message)) {
+	if (DATABASE_SEND(database, PACKET_TASK, &message)) {
 		why_set(why, "%s is to be %s", request->task.node,
 		    task_participle(request->task.kind));
 		return true;

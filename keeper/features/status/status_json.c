@@ -25,10 +25,10 @@
 #include "keeper/services/group/connection.h"
 #include "keeper/services/group/port_results.h"
 #include "keeper/services/group/qdevice_state.h"
-#include "keeper/services/group/report_code.h"
 #include "keeper/services/store/fencings.h"
 #include "lib/json.h"
 #include "lib/moment.h"
+#include "protocol/report_code.h"
 
 static void
 print_unlike(struct json *json, const struct report *report,

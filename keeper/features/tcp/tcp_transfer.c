@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "protocol/messages.h"
 #include "protocol/part_code.h"
 
 size_t
@@ -19,7 +20,7 @@ tcp_transfer_put(struct tcp_transfer *transfer, unsigned char *buf, size_t size)
 		piece.nbytes = TCP_TRANSFER_PIECE;
 	memcpy(piece.bytes, transfer->bytes + piece.offset, piece.nbytes);
 	transfer->ndone += piece.nbytes;
-	return part_code_put(buf, size, WIRE_NO_DATABASE, &piece);
+	return MESSAGE_PUT(buf, size, WIRE_NO_DATABASE, PACKET_PART, &piece);
 }
 
 bool
@@ -30,7 +31,8 @@ tcp_transfer_get(
 	struct part_message piece;
 
 	if (wire_open(bytes, nbytes, &packet) != WIRE_GOOD ||
-	    !part_code_get(&packet, &piece) || piece.kind != PART_CODE_PIECE ||
+	    !MESSAGE_GET(&packet, PACKET_PART, &piece) ||
+	    piece.kind != PART_CODE_PIECE ||
 	    piece.size > sizeof(transfer->bytes))
 		return false;
 	if (piece.offset == 0) {

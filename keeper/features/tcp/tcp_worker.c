@@ -19,6 +19,7 @@
 #include "lib/privilege.h"
 #include "lib/sock_diag.h"
 #include "lib/worker.h"
+#include "protocol/messages.h"
 #include "protocol/part_code.h"
 
 /* The code up to tcp_worker_serve() runs in the worker. */
@@ -58,7 +59,7 @@ struct tcp_worker {
 	struct tcp_list scratch;
 
 	struct tcp_transfer outgoing;
-	unsigned char piece[PART_CODE_MAX];
+	unsigned char piece[MESSAGE_BYTES_MAX];
 	/* Length of the member "piece"; 0: Corosync has accepted it. */
 	size_t npiece;
 	/* Corosync has not delivered the piece back to this worker yet. */

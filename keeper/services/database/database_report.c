@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "keeper/keeper.h"
-#include "keeper/services/group/report_code.h"
-#include "lib/wire.h"
+#include "keeper/services/database/database_send.h"
+#include "protocol/messages.h"
 
 #define REPORT_MS 500 /* between reports without changes */
 
@@ -34,15 +34,6 @@ copy_without_positions(const struct report *report, struct report *still)
 	still->survey.fingerprint.free_mb = 0;
 }
 
-static size_t
-encode(unsigned char *buf, size_t size, const struct report *report)
-{
-	struct wire_out out = { .bytes = buf, .size = size, .ok = true };
-
-	report_code_put(&out, report);
-	return out.ok ? out.n : 0;
-}
-
 /*
  * True if the reports differ, apart from positions. Compares the structs first,
  * which is enough for most reports. If they differ, compares the encoded
@@ -51,7 +42,7 @@ encode(unsigned char *buf, size_t size, const struct report *report)
 static bool
 has_changed(const struct report *before, const struct report *now)
 {
-	static unsigned char old[MESSAGE_CODE_MAX], new[MESSAGE_CODE_MAX];
+	static unsigned char old[MESSAGE_BYTES_MAX], new[MESSAGE_BYTES_MAX];
 	static struct report still_before, still_now;
 	size_t n;
 
@@ -60,17 +51,16 @@ has_changed(const struct report *before, const struct report *now)
 	/* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison) */
 	if (memcmp(&still_before, &still_now, sizeof(still_now)) == 0)
 		return false;
-	n = encode(old, sizeof(old), &still_before);
-	return encode(new, sizeof(new), &still_now) != n ||
+	n = MESSAGE_PUT(old, sizeof(old), NULL, PACKET_REPORT, &still_before);
+	return MESSAGE_PUT(new, sizeof(new), NULL, PACKET_REPORT, &still_now) !=
+		   n ||
 	       memcmp(old, new, n) != 0;
 }
 
 void
 database_report(struct database *database, struct moment now)
 {
-	static unsigned char buf[MESSAGE_CODE_MAX];
 	static struct report report;
-	size_t n;
 
 	if (database->view.group.nnodes == 0)
 		return;
@@ -79,8 +69,7 @@ database_report(struct database *database, struct moment now)
 	    moment_between_ms(database->reported_at, now) < REPORT_MS)
 		return;
 	report.counter++;
-	n = message_code_put_report(buf, sizeof(buf), database->name, &report);
-	if (n == 0 || !connection_send(database->keeper, buf, n))
+	if (!DATABASE_SEND(database, PACKET_REPORT, &report))
 		return;
 	database->own = report;
 	database->reported_at = now;

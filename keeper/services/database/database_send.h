@@ -6,26 +6,50 @@
 #ifndef KEEPER_SERVICES_DATABASE_DATABASE_SEND_H
 #define KEEPER_SERVICES_DATABASE_DATABASE_SEND_H
 
+#include "keeper/core/record/view.h"
+#include "keeper/services/group/connection.h"
+#include "keeper/services/group/report.h"
+#include "keeper/services/store/history.h"
+#include "protocol/messages.h"
 #include <stdbool.h>
-
-#include "keeper/services/group/message_code.h"
 
 struct database;
 
+/* A switchover that a person requested. */
+struct switchover_message {
+	uint32_t node; /* the requested primary; 0: the request is withdrawn */
+	bool is_forced;
+	uint32_t for_ms;
+	char cause[HISTORY_CAUSE_MAX]; /* who requested it, for the history */
+};
+
+/* A request to restart or rebuild a standby. */
+struct task_message {
+	uint32_t node;
+	uint32_t task;   /* enum request_task */
+	uint32_t source; /* the node from which it is rebuilt; 0: the primary */
+	uint32_t for_ms;
+};
+
+/* The IP addresses of a replaced machine (from) and of its replacement (to). */
+struct new_peer_message {
+	char from[REPORT_NAME_MAX], to[REPORT_NAME_MAX];
+};
+
 /*
- * Each of these sends a message to all keepers. Those with a result return
- * false if the message could not be sent.
+ * Identifies one attempt of a candidate to be promoted. It is sent in
+ * PACKET_REFUSE when the attempt begins, and in PACKET_OVER when the candidate
+ * gives up.
  */
-bool database_send_call(struct database *database, enum message_code_kind kind,
-    const struct message_call *call);
-void database_send_promotion(
-    struct database *database, const struct promotion_entry *entry);
-bool database_send_switchover(
-    struct database *database, const struct switchover_message *switchover);
-bool database_send_task(
-    struct database *database, const struct task_message *task);
-bool database_send_peer(
-    struct database *database, const struct new_peer_message *peer);
+struct message_call {
+	uint64_t serial;
+	uint64_t view, term;
+};
+
+/* Returns false if the message could not be sent. */
+#define DATABASE_SEND(database, id, value)                                     \
+	connection_send_message((database)->keeper, (database)->name,          \
+	    MESSAGE_FORMAT(id, value), value)
 
 /*
  * Sends a message of the view protocol. If it cannot be encoded, this keeper

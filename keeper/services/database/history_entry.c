@@ -5,7 +5,7 @@
 
 #include "keeper/keeper.h"
 #include "keeper/services/database/decide_cause.h"
-#include "keeper/services/store/loss_cause.h"
+#include "keeper/services/store/history.h"
 #include "lib/text.h"
 
 void
@@ -28,7 +28,7 @@ history_entry_make(const struct database *database, struct moment now,
 	TEXT_COPY(ret_entry->cause, run->cause);
 	ret_entry->details = run->details;
 	if (risks & HISTORY_WITHIN_LAG)
-		loss_cause_write(&run->details.loss, ret_entry->cause);
+		history_write_loss(&run->details.loss, ret_entry->cause);
 	else if (risks & HISTORY_RAN_ALONE)
 		snprintf(ret_entry->cause, sizeof(ret_entry->cause),
 		    HISTORY_BY_HAND "; %.100s", run->cause);

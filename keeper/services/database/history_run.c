@@ -50,8 +50,8 @@ void
 history_run_send(struct database *database)
 {
 	for (unsigned i = 0; i < database->history.n; i++)
-		database_send_promotion(
-		    database, &database->history.entries[i]);
+		(void)DATABASE_SEND(
+		    database, PACKET_PROMOTION, &database->history.entries[i]);
 }
 
 void

@@ -199,6 +199,16 @@ connection_send(struct keeper *keeper, const void *bytes, size_t nbytes)
 	return true;
 }
 
+bool
+connection_send_message(struct keeper *keeper, const char *database,
+    const struct field_format *format, const void *value)
+{
+	static unsigned char buf[MESSAGE_BYTES_MAX];
+	size_t n = fields_encode(format, buf, sizeof(buf), database, value);
+
+	return n > 0 && connection_send(keeper, buf, n);
+}
+
 uint32_t
 connection_nodelist_hash(const struct keeper *keeper)
 {

@@ -18,6 +18,7 @@
 #include "cpg/partition.h"
 #include "fencing/tolerance.h"
 #include "lib/loop.h"
+#include "protocol/messages.h"
 
 struct keeper;
 
@@ -115,6 +116,12 @@ void connection_leave_briefly(struct keeper *keeper, const char *reason);
 
 /* Returns false if this keeper is not in the group. */
 bool connection_send(struct keeper *keeper, const void *bytes, size_t nbytes);
+
+/* Likewise for a message of messages.h, by default one about the nodes. */
+#define CONNECTION_SEND(keeper, id, value)                                     \
+	connection_send_message(keeper, NULL, MESSAGE_FORMAT(id, value), value)
+bool connection_send_message(struct keeper *keeper, const char *database,
+    const struct field_format *format, const void *value);
 
 /* Returns a hash of the nodes' ids and names, to detect changes; 0 while
  * corosync is not connected. */

@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "lib/wire.h"
-
 static bool
 is_same(const struct fencing *a, const struct fencing *b)
 {
@@ -89,51 +87,4 @@ fencings_lately(const struct fencings *fencings, const char *target,
 			return true;
 	}
 	return false;
-}
-
-void
-fencings_put(struct wire_out *out, const struct fencing *entry)
-{
-	wire_put(out, (uint64_t)entry->when_s, 8);
-	wire_put_text(out, entry->target);
-	wire_put_text(out, entry->by);
-	wire_put_text(out, entry->device);
-	wire_put_text(out, entry->proof);
-}
-
-void
-fencings_get(struct wire_in *in, struct fencing *ret_entry)
-{
-	memset(ret_entry, 0, sizeof(*ret_entry));
-	ret_entry->when_s = (int64_t)wire_get(in, 8);
-	wire_get_text(in, ret_entry->target, sizeof(ret_entry->target));
-	wire_get_text(in, ret_entry->by, sizeof(ret_entry->by));
-	wire_get_text(in, ret_entry->device, sizeof(ret_entry->device));
-	wire_get_text(in, ret_entry->proof, sizeof(ret_entry->proof));
-}
-
-size_t
-fencings_put_packet(
-    unsigned char *buf, size_t size, const struct fencing *entry)
-{
-	struct wire_out out =
-	    wire_begin(buf, size, FENCINGS_KIND, WIRE_NO_DATABASE);
-
-	fencings_put(&out, entry);
-	return wire_end(&out);
-}
-
-bool
-fencings_get_packet(const struct wire_packet *packet, struct fencing *ret_entry)
-{
-	struct wire_in in = packet->in;
-	struct fencing entry;
-
-	if (packet->kind != FENCINGS_KIND)
-		return false;
-	fencings_get(&in, &entry);
-	if (!wire_is_read(&in) || entry.target[0] == '\0')
-		return false;
-	*ret_entry = entry;
-	return true;
 }

@@ -25,13 +25,6 @@
  */
 #define FENCINGS_PACEMAKER "Pacemaker's"
 
-/* The packet kind of a fencing's entry. It follows the kinds in fence.h. */
-#define FENCINGS_KIND 36
-
-struct wire_in;
-struct wire_out;
-struct wire_packet;
-
 struct fencing {
 	int64_t when_s; /* since 1970 */
 	char target[FENCINGS_NAME_MAX];
@@ -69,16 +62,5 @@ bool fencings_know(
  */
 bool fencings_lately(const struct fencings *fencings, const char *target,
     int64_t within_ms, int64_t now_ms);
-
-void fencings_put(struct wire_out *out, const struct fencing *entry);
-void fencings_get(struct wire_in *in, struct fencing *ret_entry);
-
-/* Encodes one entry as a packet that belongs to no database. */
-size_t fencings_put_packet(
-    unsigned char *buf, size_t size, const struct fencing *entry);
-
-/* Returns false if the packet is of another kind or invalid. */
-bool fencings_get_packet(
-    const struct wire_packet *packet, struct fencing *ret_entry);
 
 #endif

@@ -213,3 +213,94 @@ history_may_have_lost(const struct promotion_entry *entry)
 {
 	return entry->details.risks != 0;
 }
+
+#define BEGIN  HISTORY_LAG
+#define MIDDLE " bytes of reported WAL, and at most "
+#define END    " s of later commits"
+
+void
+history_write_loss(const struct loss *loss, char *ret_cause)
+{
+	int64_t tenths = (loss->unreported_ms + 99) / 100;
+
+	snprintf(ret_cause, HISTORY_CAUSE_MAX,
+	    BEGIN "%" PRIu64 MIDDLE "%" PRId64 ".%d" END, loss->bytes,
+	    tenths / 10, (int)(tenths % 10));
+}
+
+bool
+history_read_loss(const char *cause, struct loss *ret_loss)
+{
+	char again[HISTORY_CAUSE_MAX];
+	unsigned seconds, tenths;
+	struct loss loss;
+
+	if (sscanf(cause, BEGIN "%10" SCNu64 MIDDLE "%7u.%1u", &loss.bytes,
+		&seconds, &tenths) != 3)
+		return false;
+	loss.unreported_ms = (int64_t)seconds * 1000 + (int64_t)tenths * 100;
+	/*
+	 * sscanf() also accepts signs and blanks, and ignores the end of the
+	 * text, so compare with the exact wording. A note about ended sessions
+	 * may follow after a semicolon.
+	 */
+	history_write_loss(&loss, again);
+	if (strcspn(cause, ";") != strlen(again) ||
+	    strncmp(again, cause, strlen(again)) != 0)
+		return false;
+	*ret_loss = loss;
+	return true;
+}
+
+static bool
+starts_with(const char *text, const char *prefix)
+{
+	return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+/*
+ * True if the cause is that of a forced promotion. A cause that names a gaussha
+ * command counts as forced, unless that command is known to lose no commit.
+ */
+static bool
+says_forced(const char *cause)
+{
+	if (starts_with(cause, "gaussha "))
+		return !starts_with(cause, "gaussha switchover") &&
+		       !starts_with(cause, "gaussha restart") &&
+		       !starts_with(cause, "gaussha upgrade") &&
+		       !starts_with(cause, "gaussha region switch");
+	return starts_with(cause, "somebody forced it");
+}
+
+struct promotion_details
+history_imply(const char *cause)
+{
+	struct promotion_details details = { 0 };
+	const char *rest = strstr(cause, "; ");
+
+	if (starts_with(cause, HISTORY_LOST)) {
+		details.risks = HISTORY_HAS_LOST;
+		cause = rest == NULL ? "" : rest + 2;
+	}
+	if (says_forced(cause))
+		details.risks |= HISTORY_WAS_FORCED;
+	if (starts_with(cause, HISTORY_BY_HAND))
+		details.risks |= HISTORY_RAN_ALONE;
+	if (starts_with(cause, HISTORY_LAG))
+		details.risks |= HISTORY_WITHIN_LAG;
+	(void)history_read_loss(cause, &details.loss);
+	return details;
+}
+
+bool
+history_needs_details(const struct promotion_entry *entry)
+{
+	const struct promotion_details *has = &entry->details;
+	struct promotion_details implied = history_imply(entry->cause);
+
+	return has->risks != implied.risks ||
+	       has->loss.bytes != implied.loss.bytes ||
+	       has->loss.unreported_ms != implied.loss.unreported_ms ||
+	       has->passed_over.node[0] != '\0';
+}

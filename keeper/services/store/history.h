@@ -15,16 +15,12 @@
 
 #include "gauss/lsn.h"
 #include "gauss/sessions/session.h"
-#include "keeper/services/store/loss_cause.h"
 
 #define HISTORY_MAX       32
 #define HISTORY_NAME_MAX  64
 #define HISTORY_CAUSE_MAX 128
 
-/*
- * GaussHA versions before 0.8.0 recognize a possible loss of commits by the
- * next three texts in an entry's cause.
- */
+/* history_imply() recognizes a possible loss by the next three texts. */
 
 /*
  * The cause begins with this text if the new primary has turned out to lack
@@ -66,6 +62,17 @@ enum ending_kind {
 	ENDING_KEEPER, /* the keeper's process has ended */
 	ENDING_FENCED,
 	ENDING_KINDS,
+};
+
+/* An upper bound for the commits that a takeover by max_lag_bytes loses. */
+struct loss {
+	/*
+	 * WAL that the standby lacks, up to the primary's last reported
+	 * position.
+	 */
+	uint64_t bytes;
+	/* How long the primary may have committed after that report. */
+	int64_t unreported_ms;
 };
 
 /* Why a promotion may have lost commits. These bits are stored and sent. */
@@ -170,5 +177,21 @@ unsigned history_count_unexported(const struct history *history);
 
 /* True if the promotion may have lost acknowledged commits. */
 bool history_may_have_lost(const struct promotion_entry *entry);
+
+/*
+ * Writes the cause of a takeover by max_lag_bytes, with the time rounded up to
+ * a tenth of a second. Stored causes are parsed, so the wording must stay.
+ */
+void history_write_loss(const struct loss *loss, char *ret_cause);
+
+/* Parses a text of history_write_loss(). Returns false for any other cause. */
+bool history_read_loss(const char *cause, struct loss *ret_loss);
+
+/*
+ * Returns the details that follow from the wording of a cause. An entry's
+ * details are encoded only if they differ, and never before 0.8.0.
+ */
+struct promotion_details history_imply(const char *cause);
+bool history_needs_details(const struct promotion_entry *entry);
 
 #endif

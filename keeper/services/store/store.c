@@ -10,10 +10,10 @@
 #include <unistd.h>
 
 #include "cpg/roster.h"
-#include "keeper/services/store/history_code.h"
-#include "keeper/services/store/record_code.h"
+#include "keeper/services/store/history.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
+#include "protocol/messages.h"
 
 #define RECORD_SUFFIX    ".record"
 #define HISTORY_SUFFIX   ".history"
@@ -42,9 +42,9 @@ store_put_state(unsigned char *buf, size_t size, const char *database,
 
 	wire_put(&out, stored->promise, 8);
 	wire_put(&out, stored->counts, 1);
-	record_code_put(&out, &stored->record);
+	fields_put(&out, message_record_fields, &stored->record);
 	if (electors->n > 0)
-		record_code_put_electors(&out, electors);
+		fields_put(&out, message_electors_fields, electors);
 	return wire_end(&out);
 }
 
@@ -76,9 +76,10 @@ store_get_state(const void *bytes, size_t nbytes, const char *database,
 	memset(&stored, 0, sizeof(stored));
 	stored.promise = wire_get(&packet.in, 8);
 	stored.counts = wire_get_upto(&packet.in, 1, 1) != 0;
-	record_code_get(&packet.in, &stored.record);
+	fields_get(&packet.in, message_record_fields, &stored.record);
 	if (has_electors)
-		record_code_get_electors(&packet.in, &stored.record.electors);
+		fields_get(&packet.in, message_electors_fields,
+		    &stored.record.electors);
 	if (!wire_is_read(&packet.in))
 		return false;
 	*ret_stored = stored;
@@ -94,11 +95,12 @@ store_put_history(unsigned char *buf, size_t size, const char *database,
 
 	wire_put(&out, history->n, 2);
 	for (unsigned i = 0; i < history->n; i++) {
-		history_code_put(&out, &history->entries[i]);
-		has_details |= history_code_needs_details(&history->entries[i]);
+		fields_put(
+		    &out, message_promotion_fields, &history->entries[i]);
+		has_details |= history_needs_details(&history->entries[i]);
 	}
 	for (unsigned i = 0; has_details && i < history->n; i++)
-		history_code_put_details(&out, &history->entries[i]);
+		fields_put(&out, message_details_fields, &history->entries[i]);
 	return wire_end(&out);
 }
 
@@ -115,12 +117,15 @@ store_get_history(const void *bytes, size_t nbytes, const char *database,
 	memset(ret_history, 0, sizeof(*ret_history));
 	n = wire_get_upto(&packet.in, 2, HISTORY_MAX);
 	for (unsigned i = 0; i < n; i++) {
-		history_code_get(&packet.in, &entry);
+		memset(&entry, 0, sizeof(entry));
+		fields_get(&packet.in, message_promotion_fields, &entry);
+		entry.details = history_imply(entry.cause);
 		if (packet.in.ok)
 			history_add(ret_history, &entry);
 	}
 	for (unsigned i = 0; ret_history->n == n && i < n; i++)
-		history_code_get_details(&packet.in, &ret_history->entries[i]);
+		fields_get(&packet.in, message_details_fields,
+		    &ret_history->entries[i]);
 	return wire_is_read(&packet.in);
 }
 
@@ -184,7 +189,7 @@ store_put_fencings(
 
 	wire_put(&out, fencings->n, 2);
 	for (unsigned i = 0; i < fencings->n; i++)
-		fencings_put(&out, &fencings->entries[i]);
+		fields_put(&out, message_fencing_fields, &fencings->entries[i]);
 	return wire_end(&out);
 }
 
@@ -202,7 +207,8 @@ store_get_fencings(
 	memset(ret_fencings, 0, sizeof(*ret_fencings));
 	n = wire_get_upto(&packet.in, 2, FENCINGS_MAX);
 	for (unsigned i = 0; i < n; i++) {
-		fencings_get(&packet.in, &entry);
+		memset(&entry, 0, sizeof(entry));
+		fields_get(&packet.in, message_fencing_fields, &entry);
 		if (packet.in.ok)
 			fencings_add(ret_fencings, &entry);
 	}
@@ -266,7 +272,7 @@ store_put_roster(unsigned char *buf, size_t size, const struct roster *roster)
 	struct wire_out out =
 	    wire_begin(buf, size, KIND_ROSTER, WIRE_NO_DATABASE);
 
-	roster_put(&out, roster);
+	fields_put(&out, message_roster_fields, roster);
 	return wire_end(&out);
 }
 
@@ -275,9 +281,11 @@ store_get_roster(const void *bytes, size_t nbytes, struct roster *ret_roster)
 {
 	struct wire_packet packet;
 
-	return open_packet(
-		   bytes, nbytes, KIND_ROSTER, WIRE_NO_DATABASE, &packet) &&
-	       roster_get(&packet.in, ret_roster);
+	memset(ret_roster, 0, sizeof(*ret_roster));
+	if (!open_packet(bytes, nbytes, KIND_ROSTER, WIRE_NO_DATABASE, &packet))
+		return false;
+	fields_get(&packet.in, message_roster_fields, ret_roster);
+	return packet.in.ok;
 }
 
 static void

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cpg/silent_keeper.h"
 
-#include "lib/wire.h"
 #include "tests/unit/check.h"
 
 static struct silent_keeper silent_keeper;
@@ -64,28 +63,6 @@ a_change_of_the_group_gives_everybody_time_again(void)
 	CHECK_EQ(mute_at(70000), 2);
 }
 
-static void
-its_words_are_understood_and_no_others(void)
-{
-	unsigned char buf[128];
-	struct wire_packet packet;
-	uint32_t node = 0;
-	size_t n = silent_keeper_put(buf, sizeof(buf), SILENT_KEEPER_MUTE, 7);
-
-	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-	CHECK(IS_EQ(silent_keeper_get(&packet, &node), SILENT_KEEPER_MUTE) &&
-	      IS_EQ(node, 7));
-	n = silent_keeper_put(buf, sizeof(buf), SILENT_KEEPER_HERE, 8);
-	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-	CHECK(IS_EQ(silent_keeper_get(&packet, &node), SILENT_KEEPER_HERE) &&
-	      IS_EQ(node, 8));
-	packet.in.size--;
-	CHECK_EQ(silent_keeper_get(&packet, &node), SILENT_KEEPER_NONSENSE);
-	packet.kind = 16;
-	CHECK_EQ(silent_keeper_get(&packet, &node), SILENT_KEEPER_NONE);
-}
-
 CHECK_CASES(who_says_nothing_for_too_long_is_found,
     who_was_stopped_itself_accuses_nobody,
-    a_change_of_the_group_gives_everybody_time_again,
-    its_words_are_understood_and_no_others)
+    a_change_of_the_group_gives_everybody_time_again)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 static const uint8_t key[SHA256_BYTES] = { 7 };
@@ -41,10 +42,11 @@ what_is_said_is_heard(void)
 {
 	struct link_message said = sample(CONFIG_NODES_MAX), heard;
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
-	size_t n = link_message_put(&said, key, bytes);
+	size_t n = MESSAGE_SIGN(
+	    bytes, LINK_MESSAGE_BYTES_MAX, key, PACKET_LINK, &said);
 
 	CHECK_GT(n, 0);
-	CHECK(link_message_get(bytes, n, key, &heard));
+	CHECK(MESSAGE_VERIFY(bytes, n, key, PACKET_LINK, &heard));
 	CHECK(IS_EQ(heard.sender, 4242) && IS_EQ(heard.served_s, 86400) &&
 	      heard.is_answer && IS_EQ(heard.nnodes, CONFIG_NODES_MAX));
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++) {
@@ -77,14 +79,15 @@ strangers_are_not_believed(void)
 	struct link_message said = sample(3), heard;
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
 	static const uint8_t other[SHA256_BYTES] = { 8 };
-	size_t n = link_message_put(&said, key, bytes);
+	size_t n = MESSAGE_SIGN(
+	    bytes, LINK_MESSAGE_BYTES_MAX, key, PACKET_LINK, &said);
 
-	CHECK(!link_message_get(bytes, n, other, &heard));
-	CHECK(!link_message_get(bytes, n - 1, key, &heard));
-	CHECK(!link_message_get(bytes, 0, key, &heard));
+	CHECK(!MESSAGE_VERIFY(bytes, n, other, PACKET_LINK, &heard));
+	CHECK(!MESSAGE_VERIFY(bytes, n - 1, key, PACKET_LINK, &heard));
+	CHECK(!MESSAGE_VERIFY(bytes, 0, key, PACKET_LINK, &heard));
 	for (size_t i = 0; i < n; i++) {
 		bytes[i] ^= 1;
-		CHECK(!link_message_get(bytes, n, key, &heard));
+		CHECK(!MESSAGE_VERIFY(bytes, n, key, PACKET_LINK, &heard));
 		bytes[i] ^= 1;
 	}
 }

@@ -8,6 +8,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 #define GOES_ON 42
@@ -58,8 +59,10 @@ goes_on_after(uint32_t sender, const struct freshness_numbers *numbers)
 
 	CHECK_EQ(socketpair(AF_UNIX, SOCK_DGRAM, 0, ends), 0);
 	begin(ends[0]);
-	CHECK_GT(
-	    send(ends[1], bytes, link_message_put(&word, watch.key, bytes), 0),
+	CHECK_GT(send(ends[1], bytes,
+		     MESSAGE_SIGN(bytes, LINK_MESSAGE_BYTES_MAX, watch.key,
+			 PACKET_LINK, &word),
+		     0),
 	    0);
 	/* To write that it is left out it needs the process that is not there,
 	 * and ends. */
@@ -145,7 +148,9 @@ a_silent_node_is_believed_only_if_it_replies(void)
 	watch.filtered = now;
 
 	/* It may have been recorded. */
-	CHECK_GT(sendto(fd1, bytes, link_message_put(&word, watch.key, bytes),
+	CHECK_GT(sendto(fd1, bytes,
+		     MESSAGE_SIGN(bytes, LINK_MESSAGE_BYTES_MAX, watch.key,
+			 PACKET_LINK, &word),
 		     0, (struct sockaddr *)&to, sizeof(to)),
 	    0);
 	link_watch_receive(&watch, now);

@@ -7,6 +7,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 #define RETRY_MS 10000
@@ -134,7 +135,8 @@ receive_from_cluster(uint32_t cluster)
 		.sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
 	int fd = socket(AF_INET, SOCK_DGRAM, 0);
 	uint8_t bytes[LINK_MESSAGE_BYTES_MAX];
-	size_t n = link_message_put(&message, watch.key, bytes);
+	size_t n = MESSAGE_SIGN(
+	    bytes, LINK_MESSAGE_BYTES_MAX, watch.key, PACKET_LINK, &message);
 	socklen_t length = sizeof(at);
 
 	CHECK_EQ(bind(fd, (struct sockaddr *)&at, length), 0);

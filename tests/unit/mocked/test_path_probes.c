@@ -8,6 +8,7 @@
 
 #include "links/decide_outside.h"
 #include "links/link_text.h"
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 #define NODES  5
@@ -113,9 +114,10 @@ tick(unsigned place)
 	own->hears &= ~watch->probes.unclear;
 	own->number++;
 	message.heartbeats[0] = *own;
-	CHECK(link_message_get(bytes,
-	    link_message_put(&message, watch->key, bytes), watch->key,
-	    &message));
+	CHECK(MESSAGE_VERIFY(bytes,
+	    MESSAGE_SIGN(bytes, LINK_MESSAGE_BYTES_MAX, watch->key, PACKET_LINK,
+		&message),
+	    watch->key, PACKET_LINK, &message));
 	for (unsigned i = 0; i < world.n; i++)
 		heartbeats_record(&world.nodes[i].heartbeats, place,
 		    &message.heartbeats[0], true, world.now);
@@ -368,7 +370,8 @@ is_echoed(struct probe_message probe, uint8_t key_byte, size_t nbytes)
 	static uint8_t bytes[1500];
 
 	world.npackets = 0;
-	CHECK(probe_message_put(&probe, key, bytes));
+	CHECK(MESSAGE_SIGN(
+	    bytes, PROBE_MESSAGE_BYTES, key, PACKET_PROBE, &probe));
 	(void)probes_handle(&world.nodes[0], address_of(1), bytes, nbytes);
 	return IS_GT(world.npackets, 0);
 }

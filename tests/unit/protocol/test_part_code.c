@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 static struct part_message sent, got;
@@ -11,12 +12,12 @@ static struct part_message sent, got;
 static bool
 arrives(void)
 {
-	static unsigned char buf[PART_CODE_MAX];
-	size_t n = part_code_put(buf, sizeof(buf), "db", &sent);
+	static unsigned char buf[MESSAGE_BYTES_MAX];
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_PART, &sent);
 	struct wire_packet packet;
 
 	return IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD) &&
-	       part_code_get(&packet, &got);
+	       MESSAGE_GET(&packet, PACKET_PART, &got);
 }
 
 static void

@@ -4,6 +4,7 @@
 #include "cpg/silent_keeper.h"
 #include "lib/why.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 static unsigned char buf[128];
@@ -15,26 +16,27 @@ a_call_is_only_a_sign_of_life_for_older_keepers(void)
 	const struct remote_call sent = {
 		.id = UINT32_MAX, .node = 3, .command = 7
 	};
-	size_t n = remote_command_put(buf, sizeof(buf), &sent);
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_COMMAND, &sent);
 	struct remote_call got;
 	uint32_t node;
 
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-	CHECK(remote_command_get(&packet, &got) &&
+	CHECK(MESSAGE_GET(&packet, PACKET_COMMAND, &got) &&
 	      IS_MEM(&got, &sent, sizeof(got)));
-	CHECK_EQ(silent_keeper_get(&packet, &node), SILENT_KEEPER_HERE);
-	packet.kind = SILENT_KEEPER_KIND_MUTE;
-	CHECK(!remote_command_get(&packet, &got));
+	CHECK(MESSAGE_GET(&packet, PACKET_HERE, &node));
+	packet.kind = message_rows[PACKET_MUTE].format.kind;
+	CHECK(!MESSAGE_GET(&packet, PACKET_COMMAND, &got));
 }
 
 static void
 a_plain_sign_of_life_is_no_call(void)
 {
-	size_t n = silent_keeper_put(buf, sizeof(buf), SILENT_KEEPER_HERE, 3);
+	size_t n =
+	    MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_HERE, &(uint32_t){ 3 });
 	struct remote_call got;
 
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-	CHECK(!remote_command_get(&packet, &got));
+	CHECK(!MESSAGE_GET(&packet, PACKET_COMMAND, &got));
 }
 
 static void

@@ -6,6 +6,7 @@
 
 #include "keeper/features/tcp/tcp_transfer.h"
 #include "lib/sock_diag.h"
+#include "protocol/messages.h"
 #include "protocol/part_code.h"
 #include "tests/unit/check.h"
 
@@ -68,7 +69,7 @@ encode(void)
 static bool
 arrives_without(int lost)
 {
-	unsigned char piece[PART_CODE_MAX];
+	unsigned char piece[MESSAGE_BYTES_MAX];
 	bool is_whole = false;
 	size_t n;
 

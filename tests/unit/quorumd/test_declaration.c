@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "quorumd/declaration.h"
 
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 static struct facts facts;
@@ -120,8 +121,10 @@ the_announcement_reaches_the_other_node(void)
 
 	begin();
 	declaration_announce(&facts, &sent);
-	CHECK(peer_message_get(
-	    bytes, peer_message_put(&sent, key, bytes), key, &got));
+	CHECK(MESSAGE_VERIFY(bytes,
+	    MESSAGE_SIGN(
+		bytes, PEER_MESSAGE_BYTES_MAX, key, PACKET_VOTE, &sent),
+	    key, PACKET_VOTE, &got));
 	CHECK(got.is_entitled && got.declares && got.knows_declaration &&
 	      got.relies);
 	peer->message.declares = false;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 static uint8_t key[SHA256_BYTES], bytes[PEER_MESSAGE_BYTES_MAX];
@@ -40,9 +41,10 @@ what_is_said_is_heard(void)
 	size_t n;
 
 	peer_message_key("a secret", 8, key);
-	n = peer_message_put(&said, key, bytes);
+	n = MESSAGE_SIGN(
+	    bytes, PEER_MESSAGE_BYTES_MAX, key, PACKET_VOTE, &said);
 	CHECK_GT(n, 0);
-	CHECK(peer_message_get(bytes, n, key, &heard));
+	CHECK(MESSAGE_VERIFY(bytes, n, key, PACKET_VOTE, &heard));
 	CHECK(IS_MEM(&said, &heard, sizeof(said)));
 }
 
@@ -50,15 +52,16 @@ static void
 what_was_changed_or_cut_is_not_believed(void)
 {
 	struct peer_message said = full(), heard;
-	size_t n = peer_message_put(&said, key, bytes);
+	size_t n = MESSAGE_SIGN(
+	    bytes, PEER_MESSAGE_BYTES_MAX, key, PACKET_VOTE, &said);
 
 	for (size_t i = 0; i < n; i++) {
 		bytes[i] ^= 1;
-		CHECK(!peer_message_get(bytes, n, key, &heard));
+		CHECK(!MESSAGE_VERIFY(bytes, n, key, PACKET_VOTE, &heard));
 		bytes[i] ^= 1;
-		CHECK(!peer_message_get(bytes, i, key, &heard));
+		CHECK(!MESSAGE_VERIFY(bytes, i, key, PACKET_VOTE, &heard));
 	}
-	CHECK(peer_message_get(bytes, n, key, &heard));
+	CHECK(MESSAGE_VERIFY(bytes, n, key, PACKET_VOTE, &heard));
 }
 
 static void
@@ -66,10 +69,11 @@ another_key_is_not_believed(void)
 {
 	struct peer_message said = full(), heard;
 	uint8_t other[SHA256_BYTES];
-	size_t n = peer_message_put(&said, key, bytes);
+	size_t n = MESSAGE_SIGN(
+	    bytes, PEER_MESSAGE_BYTES_MAX, key, PACKET_VOTE, &said);
 
 	peer_message_key("another secret", 14, other);
-	CHECK(!peer_message_get(bytes, n, other, &heard));
+	CHECK(!MESSAGE_VERIFY(bytes, n, other, PACKET_VOTE, &heard));
 }
 
 static void

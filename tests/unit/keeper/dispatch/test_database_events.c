@@ -1096,7 +1096,7 @@ nobody_is_sent_where_there_is_no_metadatabase(void)
 	begin();
 	CHECK(!metadatabase_export_is_wanted(keepers[0]));
 	acting = 1;
-	database_send_promotion(keepers[1], &entry);
+	(void)DATABASE_SEND(keepers[1], PACKET_PROMOTION, &entry);
 	settle(7);
 	acting = 0;
 	database_events_tick(keepers[0], moment_after(now, 120000));
@@ -1119,7 +1119,7 @@ the_newest_wait_for_a_metadatabase_that_is_away(void)
 	for (uint64_t term = 4; term < 4 + HISTORY_MAX + 3; term++) {
 		struct promotion_entry entry = { .term = term, .to = "n2" };
 
-		database_send_promotion(keepers[1], &entry);
+		(void)DATABASE_SEND(keepers[1], PACKET_PROMOTION, &entry);
 		settle(7);
 		acting = 1;
 	}
@@ -1129,7 +1129,8 @@ the_newest_wait_for_a_metadatabase_that_is_away(void)
 	CHECK_EQ(metadatabase_export_backlog(database), HISTORY_MAX - 1);
 	/* Who joins hears all of them again, and none is untold for that. */
 	acting = 1;
-	database_send_promotion(keepers[1], &keepers[1]->history.entries[0]);
+	(void)DATABASE_SEND(
+	    keepers[1], PACKET_PROMOTION, &keepers[1]->history.entries[0]);
 	settle(7);
 	CHECK_EQ(metadatabase_export_backlog(database), HISTORY_MAX - 1);
 	acting = 0;
@@ -1149,7 +1150,7 @@ a_promotion_is_in_the_history_of_all(void)
 
 	begin();
 	acting = 1;
-	database_send_promotion(keepers[1], &entry);
+	(void)DATABASE_SEND(keepers[1], PACKET_PROMOTION, &entry);
 	settle(7);
 	for (unsigned i = 0; i < KEEPERS; i++)
 		CHECK_EQ(keepers[i]->history.n, 1);

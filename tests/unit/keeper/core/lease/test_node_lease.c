@@ -6,6 +6,7 @@
 #include "fencing/lease.h"
 #include "keeper/core/lease/node_watchdog.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 #include "tests/unit/scratch.h"
@@ -67,13 +68,13 @@ static const struct lease_beat full = {
 static void
 a_beat_comes_out_as_it_went_in(void)
 {
-	unsigned char buf[LEASE_CODE_MAX];
+	unsigned char buf[MESSAGE_BYTES_MAX];
 	struct wire_packet packet;
 	struct lease_beat beat;
-	size_t n = lease_code_put(buf, sizeof(buf), &full);
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_BEAT, &full);
 
 	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
-	CHECK(lease_code_get(&packet, &beat));
+	CHECK(MESSAGE_GET(&packet, PACKET_BEAT, &beat));
 	CHECK(IS_EQ(beat.epoch, full.epoch) && IS_EQ(beat.number, 77) &&
 	      beat.is_urgent);
 	CHECK(IS_EQ(beat.lease_ms, 5000) && IS_EQ(beat.blind_ms, 1200));
@@ -85,28 +86,28 @@ a_beat_comes_out_as_it_went_in(void)
 static void
 the_largest_fits(void)
 {
-	unsigned char buf[LEASE_CODE_MAX];
+	unsigned char buf[MESSAGE_BYTES_MAX];
 	struct lease_beat beat = full;
 
 	beat.nechoes = LEASE_ECHOES_MAX;
 	beat.nhashes = LEASE_HASHES_MAX;
-	CHECK_GT(lease_code_put(buf, sizeof(buf), &beat), 0);
+	CHECK_GT(MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_BEAT, &beat), 0);
 }
 
 static void
 what_is_cut_or_of_another_kind_is_none(void)
 {
-	unsigned char buf[LEASE_CODE_MAX];
+	unsigned char buf[MESSAGE_BYTES_MAX];
 	struct wire_packet packet;
 	struct lease_beat beat;
-	size_t n = lease_code_put(buf, sizeof(buf), &full);
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_BEAT, &full);
 
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 	packet.in.size--;
-	CHECK(!lease_code_get(&packet, &beat));
+	CHECK(!MESSAGE_GET(&packet, PACKET_BEAT, &beat));
 	packet.in.size++;
 	packet.kind = 33;
-	CHECK(!lease_code_get(&packet, &beat));
+	CHECK(!MESSAGE_GET(&packet, PACKET_BEAT, &beat));
 }
 
 CHECK_CASES(the_lease_is_short_only_if_direct_messages_reach_every_member,

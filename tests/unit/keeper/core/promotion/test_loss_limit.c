@@ -4,10 +4,11 @@
 #include <string.h>
 
 #include "keeper/core/promotion/decide_promotion.h"
-#include "keeper/services/group/message_code.h"
+#include "keeper/services/database/database_send.h"
 #include "keeper/services/group/report.h"
 #include "lib/why.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 #define WAIT_MS 7000
@@ -289,16 +290,16 @@ other_rules_still_count(void)
 static void
 a_report_carries_the_limit_and_the_age(void)
 {
-	static unsigned char buf[MESSAGE_CODE_MAX];
+	static unsigned char buf[MESSAGE_BYTES_MAX];
 	struct wire_packet packet;
 	struct report got = { 0 };
 	size_t n;
 
 	begin();
 	primary.has_more = true;
-	n = message_code_put_report(buf, sizeof(buf), "db", &primary);
+	n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_REPORT, &primary);
 	CHECK(IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD) &&
-	      message_code_get_report(&packet, 1, &got));
+	      MESSAGE_GET(&packet, PACKET_REPORT, &got));
 	CHECK(IS_EQ(got.max_lag_bytes, 1000) && IS_EQ(got.lsn_age_ms, 400));
 }
 
@@ -308,15 +309,15 @@ the_history_keeps_the_loss(void)
 	struct loss loss = { UINT32_MAX, 10001 };
 	char cause[HISTORY_CAUSE_MAX];
 
-	loss_cause_write(&loss, cause);
+	history_write_loss(&loss, cause);
 	CHECK_STR(cause,
 	    "max_lag_bytes: lost 4294967295 bytes of reported WAL, and at most 10.1 s of later commits");
 	loss = (struct loss){ 0 };
-	CHECK(loss_cause_read(cause, &loss));
+	CHECK(history_read_loss(cause, &loss));
 	CHECK(
 	    IS_EQ(loss.bytes, UINT32_MAX) && IS_EQ(loss.unreported_ms, 10100));
-	CHECK(!loss_cause_read("n1 was not in the cluster", &loss));
-	CHECK(!loss_cause_read(
+	CHECK(!history_read_loss("n1 was not in the cluster", &loss));
+	CHECK(!history_read_loss(
 	    "max_lag_bytes: lost -1 bytes of reported WAL, and at most 1.0 s of later commits",
 	    &loss));
 }

@@ -7,8 +7,8 @@
 #include "keeper/core/region/region_state.h"
 #include "keeper/features/region/region_lag.h"
 #include "keeper/services/group/region_notice.h"
-#include "keeper/services/store/record_code.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 static const struct region offer = { REGION_FOLLOWS, 3, 7, 200004,
@@ -35,9 +35,9 @@ the_state_survives_the_format_of_earlier_releases(void)
 
 	CHECK_EQ(region_of(&record).stance, REGION_LEADS);
 	region_follow(&record, &offer);
-	record_code_put(&out, &record);
+	fields_put(&out, message_record_fields, &record);
 	CHECK_EQ(wire_open(buf, wire_end(&out), &packet), WIRE_GOOD);
-	record_code_get(&packet.in, &stored);
+	fields_get(&packet.in, message_record_fields, &stored);
 	CHECK(wire_is_read(&packet.in));
 	found = region_of(&stored);
 	CHECK(is_offer(&found) && IS_EQ(found.leader, offer.leader));

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "keeper/services/store/rule_shape.h"
+#include "keeper/core/record/rule.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "keeper/services/store/rule_shape.h"
+#include "keeper/core/record/rule.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

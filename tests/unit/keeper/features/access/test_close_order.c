@@ -5,17 +5,18 @@
 
 #include "keeper/services/group/peers.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 static bool
 passes(const struct close_order *order, struct close_order *ret_order)
 {
-	unsigned char buf[CLOSE_ORDER_BYTES_MAX];
-	size_t n = close_order_put(buf, sizeof(buf), "db", order);
+	unsigned char buf[MESSAGE_BYTES_MAX];
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_CLOSE, order);
 	struct wire_packet packet;
 
 	return IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD) &&
-	       close_order_get(&packet, ret_order);
+	       MESSAGE_GET(&packet, PACKET_CLOSE, ret_order);
 }
 
 static void

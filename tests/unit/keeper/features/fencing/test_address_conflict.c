@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "protocol/request.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
@@ -21,7 +22,7 @@ count(struct corosync_worker *worker, const void *bytes, size_t nbytes)
 
 	(void)worker;
 	CHECK_EQ(wire_open(bytes, nbytes, &packet), WIRE_GOOD);
-	CHECK(address_conflict_code_get(&packet, &message));
+	CHECK(MESSAGE_GET(&packet, PACKET_ADDRESS, &message));
 	nquestions += message.is_question;
 	return GROUP_SENT;
 }
@@ -42,7 +43,7 @@ says_that_it_has(uint32_t node, const char *address, struct moment now)
 	size_t n;
 
 	snprintf(message.address, sizeof(message.address), "%s", address);
-	n = address_conflict_code_put(buf, sizeof(buf), &message);
+	n = MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_ADDRESS, &message);
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 	CHECK(address_conflict_on_packet(&keeper, node, &packet, now));
 }
@@ -97,10 +98,10 @@ comes_through(const struct address_conflict_message *message)
 {
 	struct address_conflict_message read;
 	struct wire_packet packet;
-	size_t n = address_conflict_code_put(buf, sizeof(buf), message);
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_ADDRESS, message);
 
 	return IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD) &&
-	       address_conflict_code_get(&packet, &read) &&
+	       MESSAGE_GET(&packet, PACKET_ADDRESS, &read) &&
 	       IS_EQ(read.is_question, message->is_question) &&
 	       IS_STR(read.address, message->address);
 }
@@ -119,12 +120,13 @@ what_is_about_no_address_makes_no_sense(void)
 {
 	struct address_conflict_message message = { .is_question = true }, read;
 	struct wire_packet packet;
-	size_t n = address_conflict_code_put(buf, sizeof(buf), &message);
+	size_t n =
+	    MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_ADDRESS, &message);
 
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-	CHECK(!address_conflict_code_get(&packet, &read));
+	CHECK(!MESSAGE_GET(&packet, PACKET_ADDRESS, &read));
 	packet.kind++;
-	CHECK(!address_conflict_code_get(&packet, &read));
+	CHECK(!MESSAGE_GET(&packet, PACKET_ADDRESS, &read));
 }
 
 static void

@@ -5,6 +5,7 @@
 
 #include "keeper/core/lease/node_lease.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 static const struct fence_message an_order = {
@@ -19,10 +20,10 @@ passes(const struct fence_message *message, struct fence_message *ret_message)
 {
 	unsigned char buf[128];
 	struct wire_packet packet;
-	size_t n = fence_code_put(buf, sizeof(buf), message);
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_FENCE, message);
 
 	return IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD) &&
-	       fence_code_get(&packet, ret_message);
+	       MESSAGE_GET(&packet, PACKET_FENCE, ret_message);
 }
 
 static void
@@ -50,15 +51,15 @@ what_is_cut_or_of_another_kind_is_none(void)
 	unsigned char buf[128];
 	struct wire_packet packet;
 	struct fence_message out = { .target = 9 };
-	size_t n = fence_code_put(buf, sizeof(buf), &an_order);
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_FENCE, &an_order);
 
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
 	packet.in.size--;
-	CHECK(!fence_code_get(&packet, &out));
+	CHECK(!MESSAGE_GET(&packet, PACKET_FENCE, &out));
 	packet.in.size++;
-	packet.kind = LEASE_CODE_KIND;
-	CHECK(!fence_code_get(&packet, &out));
-	CHECK_EQ(out.target, 9);
+	packet.kind = message_rows[PACKET_BEAT].format.kind;
+	CHECK(!MESSAGE_GET(&packet, PACKET_FENCE, &out));
+	CHECK_EQ(out.target, 0);
 }
 
 /* A word or a fate that a later version may have. */
@@ -71,7 +72,8 @@ what_nobody_knows_is_no_order(void)
 	for (unsigned action = 0; action < 256; action++)
 		for (unsigned word = 0; word < 256; word += 51) {
 			struct wire_out packet_out =
-			    wire_begin(buf, sizeof(buf), FENCE_CODE_KIND, "-");
+			    wire_begin(buf, sizeof(buf),
+				message_rows[PACKET_FENCE].format.kind, "-");
 			struct wire_packet packet;
 			size_t n;
 
@@ -82,7 +84,7 @@ what_nobody_knows_is_no_order(void)
 			wire_put(&packet_out, word, 1);
 			n = wire_end(&packet_out);
 			CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-			CHECK_EQ(fence_code_get(&packet, &out),
+			CHECK_EQ(MESSAGE_GET(&packet, PACKET_FENCE, &out),
 			    action <= FENCE_ISOLATE &&
 				word <= FENCE_SAYS_HARMLESS);
 		}
@@ -93,7 +95,8 @@ nothing_is_put_into_a_short_buffer(void)
 {
 	unsigned char buf[WIRE_HEADER + 4];
 
-	CHECK_EQ(fence_code_put(buf, sizeof(buf), &an_order), 0);
+	CHECK_EQ(
+	    MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_FENCE, &an_order), 0);
 }
 
 CHECK_CASES(an_order_and_every_word_come_out_as_they_went_in,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/nodes/identity.h"
 
+#include "protocol/messages.h"
 #include "protocol/remote_command.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
@@ -123,12 +124,14 @@ meet_cluster(uint32_t cluster, bool is_served)
 	struct wire_packet packet;
 	struct remote_call call;
 
-	CHECK_EQ(
-	    wire_open(buf, identity_put_introduction(buf, sizeof(buf), &other),
-		&packet),
+	CHECK_EQ(wire_open(buf,
+		     MESSAGE_PUT(
+			 buf, sizeof(buf), NULL, PACKET_INTRODUCTION, &other),
+		     &packet),
 	    WIRE_GOOD);
 	/* As release 0.6.0 reads it. */
-	CHECK(remote_command_get(&packet, &call) && IS_EQ(call.node, 0));
+	CHECK(
+	    MESSAGE_GET(&packet, PACKET_COMMAND, &call) && IS_EQ(call.node, 0));
 	CHECK(identity_on_packet(&keeper, 1, &packet));
 }
 

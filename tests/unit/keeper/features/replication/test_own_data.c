@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "keeper/services/store/history_code.h"
+#include "keeper/services/store/history.h"
 #include "keeper/services/store/store.h"
 #include "tests/unit/check.h"
 
@@ -23,7 +23,7 @@ promote(uint64_t term, const char *from, const char *to, uint64_t lsn,
 	snprintf(entry.from, sizeof(entry.from), "%s", from);
 	snprintf(entry.to, sizeof(entry.to), "%s", to);
 	snprintf(entry.cause, sizeof(entry.cause), "%s", cause);
-	entry.details = history_code_imply(cause);
+	entry.details = history_imply(cause);
 	CHECK(history_add(&history, &entry));
 }
 

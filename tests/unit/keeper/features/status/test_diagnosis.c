@@ -8,9 +8,10 @@
 #include "keeper/features/replication/port_watch.h"
 #include "keeper/features/status/status_json.h"
 #include "keeper/keeper.h"
-#include "keeper/services/group/message_code.h"
+#include "keeper/services/database/database_send.h"
 #include "keeper/services/group/port_results.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 
@@ -52,17 +53,18 @@ probe(unsigned from, unsigned to, enum port_kind kind, enum port_state state)
 static bool
 shows(const char *phrase)
 {
-	static unsigned char buf[MESSAGE_CODE_MAX];
+	static unsigned char buf[MESSAGE_BYTES_MAX];
 	static char text[ANSWER_TEXT_MAX];
 	struct wire_packet packet;
 	struct report report;
 
 	for (unsigned i = 0; i < 3; i++) {
-		size_t n = message_code_put_report(
-		    buf, sizeof(buf), "db", &reports[i]);
+		size_t n = MESSAGE_PUT(
+		    buf, sizeof(buf), "db", PACKET_REPORT, &reports[i]);
 
 		CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-		CHECK(message_code_get_report(&packet, nodes[i], &report));
+		CHECK(MESSAGE_GET(&packet, PACKET_REPORT, &report));
+		report.node = nodes[i];
 		CHECK(peers_post(peers, &report, now));
 	}
 	(void)status_json_print(&keeper, "", now, text, sizeof(text));

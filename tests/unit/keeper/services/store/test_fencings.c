@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "keeper/services/store/store.h"
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 static struct fencings list;
@@ -61,16 +62,16 @@ one_comes_out_of_a_packet_as_it_went_in(void)
 	struct fencing in = of(77, "n2", "n1"), out;
 	unsigned char buf[1024];
 	struct wire_packet packet;
-	size_t n = fencings_put_packet(buf, sizeof(buf), &in);
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_FENCING, &in);
 
 	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
-	CHECK(fencings_get_packet(&packet, &out));
+	CHECK(MESSAGE_GET(&packet, PACKET_FENCING, &out));
 	CHECK(IS_MEM(&in, &out, sizeof(in)));
 	packet.in.size--;
-	CHECK(!fencings_get_packet(&packet, &out));
+	CHECK(!MESSAGE_GET(&packet, PACKET_FENCING, &out));
 	packet.in.size++;
 	packet.kind++;
-	CHECK(!fencings_get_packet(&packet, &out));
+	CHECK(!MESSAGE_GET(&packet, PACKET_FENCING, &out));
 }
 
 static void
@@ -85,7 +86,7 @@ the_longest_fits_into_its_packet_and_all_into_the_file(void)
 	memset(entry.by, 'b', sizeof(entry.by) - 1);
 	memset(entry.device, 'c', sizeof(entry.device) - 1);
 	memset(entry.proof, 'd', sizeof(entry.proof) - 1);
-	CHECK_GT(fencings_put_packet(buf, 1024, &entry), 0);
+	CHECK_GT(MESSAGE_PUT(buf, 1024, NULL, PACKET_FENCING, &entry), 0);
 	memset(&list, 0, sizeof(list));
 	for (int i = 0; i < FENCINGS_MAX; i++) {
 		entry.when_s = i;

@@ -6,9 +6,10 @@
 #include "gauss/sessions/replay_readers.h"
 #include "keeper/core/promotion/loss_limit.h"
 #include "keeper/core/record/decide_view.h"
-#include "keeper/services/group/message_code.h"
+#include "keeper/services/database/database_send.h"
 #include "keeper/services/store/store.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "tests/unit/check.h"
 
 static const struct reader reader = {
@@ -42,12 +43,12 @@ a_long_cause_stays_whole(void)
 	struct promotion_entry entry = { 0 };
 	struct loss loss = { 1000, 2000 }, read;
 
-	loss_cause_write(&loss, entry.cause);
+	history_write_loss(&loss, entry.cause);
 	CHECK(history_name_readers(&entry, "n2", &reader, 1));
 	CHECK(!history_name_readers(&entry, "n3", &reader, 1));
 	CHECK_STR(
 	    strchr(entry.cause, ';'), "; n2 ended session 140000000000001");
-	CHECK(loss_cause_read(entry.cause, &read) && IS_EQ(read.bytes, 1000));
+	CHECK(history_read_loss(entry.cause, &read) && IS_EQ(read.bytes, 1000));
 }
 
 static struct promotion_entry
@@ -57,9 +58,10 @@ sent(const struct promotion_entry *entry, size_t *ret_size)
 	struct promotion_entry got = { 0 };
 	struct wire_packet packet;
 
-	*ret_size = message_code_put_promotion(buf, sizeof(buf), "db", entry);
+	*ret_size =
+	    MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_PROMOTION, entry);
 	CHECK_EQ(wire_open(buf, *ret_size, &packet), WIRE_GOOD);
-	CHECK(message_code_get_promotion(&packet, &got));
+	CHECK(MESSAGE_GET(&packet, PACKET_PROMOTION, &got));
 	return got;
 }
 

@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "keeper/services/group/message_code.h"
+#include "keeper/services/database/database_send.h"
 
 #include <string.h>
 
 #include "gauss/settings/primary_settings.h"
 #include "keeper/features/access/settings_exchange.h"
 #include "lib/wire.h"
+#include "protocol/messages.h"
 #include "protocol/request.h"
 #include "tests/unit/check.h"
 
-static unsigned char buf[MESSAGE_CODE_MAX];
+static unsigned char buf[MESSAGE_BYTES_MAX];
 
 /* The largest record that there can be. */
 static struct record
@@ -50,7 +51,7 @@ sample(enum message_kind kind)
 
 	memset(&message, 0, sizeof(message));
 	message.kind = kind;
-	message.sender = 5;
+
 	message.ring = (struct ring){ 1, 1234567890123 };
 	message.attempt = 3;
 	message.view = 4;
@@ -64,9 +65,9 @@ sample(enum message_kind kind)
 static bool
 same_message(const struct message *a, const struct message *b)
 {
-	return IS_EQ(a->kind, b->kind) && IS_EQ(a->sender, b->sender) &&
-	       ring_equal(a->ring, b->ring) && IS_EQ(a->attempt, b->attempt) &&
-	       IS_EQ(a->view, b->view) && IS_EQ(a->seq, b->seq) &&
+	return IS_EQ(a->kind, b->kind) && ring_equal(a->ring, b->ring) &&
+	       IS_EQ(a->attempt, b->attempt) && IS_EQ(a->view, b->view) &&
+	       IS_EQ(a->seq, b->seq) &&
 	       IS_EQ(a->greeting.promise, b->greeting.promise) &&
 	       IS_EQ(a->greeting.counts, b->greeting.counts) &&
 	       IS_EQ(a->greeting.blank, b->greeting.blank) &&
@@ -111,13 +112,13 @@ every_message_of_a_view_arrives_as_it_was_sent(void)
 
 		if (i % 2 == 1)
 			name_electors(&sent);
-		n = message_code_put_message(buf, sizeof(buf), "db", &sent);
+		n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_VIEW, &sent);
 		CHECK(IS_GT(n, 0) &&
 		      IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 		/* Who knows no electors must not take part. */
 		CHECK_EQ(packet.kind > MESSAGE_STORED,
 		    i % 2 == 1 && has_electors(sent.kind));
-		CHECK(message_code_get_message(&packet, 5, &got));
+		CHECK(MESSAGE_GET(&packet, PACKET_VIEW, &got));
 		CHECK(same_message(&sent, &got));
 	}
 }
@@ -130,7 +131,7 @@ a_report_arrives_as_it_was_sent(void)
 	size_t n;
 
 	memset(&sent, 0, sizeof(sent));
-	sent.node = 2;
+
 	sent.counter = 99;
 	strcpy(sent.name, "n2");
 	strcpy(sent.application_name, "dn_2");
@@ -193,10 +194,10 @@ a_report_arrives_as_it_was_sent(void)
 		sent.senders[i].flushed.bytes = i;
 		sent.senders[i].replayed.bytes = i / 2;
 	}
-	n = message_code_put_report(buf, sizeof(buf), "db", &sent);
+	n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_REPORT, &sent);
 	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
 	memset(&got, 0, sizeof(got));
-	CHECK(message_code_get_report(&packet, 2, &got));
+	CHECK(MESSAGE_GET(&packet, PACKET_REPORT, &got));
 	CHECK(IS_MEM(&sent, &got, sizeof(sent)));
 }
 
@@ -213,9 +214,9 @@ a_value_of_a_later_release_reads_as_unknown(void)
 	sent.db_state = DB_STATE_COREDUMP + 1;
 	sent.detail = UINT8_MAX;
 	sent.term = 12;
-	n = message_code_put_report(buf, sizeof(buf), "db", &sent);
+	n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_REPORT, &sent);
 	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
-	CHECK(message_code_get_report(&packet, 2, &got));
+	CHECK(MESSAGE_GET(&packet, PACKET_REPORT, &got));
 	CHECK_EQ(got.watchdog, WATCHDOG_UNKNOWN);
 	CHECK_EQ(got.role, ROLE_UNKNOWN);
 	CHECK_EQ(got.db_state, DB_STATE_UNKNOWN);
@@ -236,17 +237,16 @@ a_call_and_a_promotion_arrive_as_they_were_sent(void)
 		.duration_ms = 640 };
 	struct promotion_entry got;
 	struct wire_packet packet;
-	size_t n = message_code_put_call(
-	    buf, sizeof(buf), "db", MESSAGE_CODE_OVER, &call);
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_OVER, &call);
 
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-	CHECK_EQ(packet.kind, MESSAGE_CODE_OVER);
-	CHECK(message_code_get_call(&packet, &got_call));
+	CHECK_EQ(message_identify(&packet), PACKET_OVER);
+	CHECK(MESSAGE_GET(&packet, PACKET_OVER, &got_call));
 	CHECK(IS_EQ(got_call.serial, 5) && IS_EQ(got_call.view, 6) &&
 	      IS_EQ(got_call.term, 7));
-	n = message_code_put_promotion(buf, sizeof(buf), "db", &entry);
+	n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_PROMOTION, &entry);
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-	CHECK(message_code_get_promotion(&packet, &got));
+	CHECK(MESSAGE_GET(&packet, PACKET_PROMOTION, &got));
 	CHECK(IS_MEM(&got, &entry, sizeof(got)));
 }
 
@@ -257,15 +257,14 @@ a_packet_is_not_read_as_another_kind(void)
 	struct report report;
 	struct message_call call;
 	struct wire_packet packet;
-	size_t n = message_code_put_message(buf, sizeof(buf), "db", &message);
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_VIEW, &message);
 
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-	CHECK(!message_code_get_report(&packet, 1, &report));
-	CHECK(!message_code_get_call(&packet, &call));
-	n = message_code_put_call(
-	    buf, sizeof(buf), "db", MESSAGE_CODE_REFUSE, &call);
+	CHECK(!MESSAGE_GET(&packet, PACKET_REPORT, &report));
+	CHECK(!MESSAGE_GET(&packet, PACKET_OVER, &call));
+	n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_REFUSE, &call);
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-	CHECK(!message_code_get_message(&packet, 1, &message));
+	CHECK(!MESSAGE_GET(&packet, PACKET_VIEW, &message));
 }
 
 static void
@@ -276,9 +275,9 @@ an_unsound_rule_is_not_let_in(void)
 	size_t n;
 
 	message.record.rules[3].groups[1].k = 0;
-	n = message_code_put_message(buf, sizeof(buf), "db", &message);
+	n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_VIEW, &message);
 	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
-	CHECK(!message_code_get_message(&packet, 1, &message));
+	CHECK(!MESSAGE_GET(&packet, PACKET_VIEW, &message));
 }
 
 static void
@@ -293,15 +292,15 @@ a_task_and_who_wants_another_primary_arrive(void)
 				   got_task = { 0 };
 	struct wire_packet packet;
 	size_t n =
-	    message_code_put_switchover(buf, sizeof(buf), "db", &order_sent);
+	    MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_SWITCHOVER, &order_sent);
 
 	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
-	CHECK(message_code_get_switchover(&packet, &order_received));
+	CHECK(MESSAGE_GET(&packet, PACKET_SWITCHOVER, &order_received));
 	CHECK(IS_MEM(&order_sent, &order_received, sizeof(order_sent)));
-	CHECK(!message_code_get_task(&packet, &got_task));
-	n = message_code_put_task(buf, sizeof(buf), "db", &task);
+	CHECK(!MESSAGE_GET(&packet, PACKET_TASK, &got_task));
+	n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_TASK, &task);
 	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
-	CHECK(message_code_get_task(&packet, &got_task));
+	CHECK(MESSAGE_GET(&packet, PACKET_TASK, &got_task));
 	CHECK(IS_MEM(&task, &got_task, sizeof(task)));
 }
 
@@ -317,9 +316,9 @@ the_primary_s_settings_arrive(void)
 	/* The longest that there can be. */
 	memset(settings.conf, 'c', sizeof(settings.conf) - 1);
 	memset(settings.hba, 'h', sizeof(settings.hba) - 1);
-	n = settings_code_put(buf, sizeof(buf), "db", &settings);
+	n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_SETTINGS, &settings);
 	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
-	CHECK(settings_code_get(&packet, &got));
+	CHECK(MESSAGE_GET(&packet, PACKET_SETTINGS, &got));
 	CHECK(IS_MEM(&settings, &got, sizeof(settings)));
 }
 
@@ -333,13 +332,31 @@ a_piece_of_large_settings_arrives(void)
 	size_t n;
 
 	memset(settings.piece.text, 't', sizeof(settings.piece.text) - 1);
-	n = settings_code_put(buf, sizeof(buf), "db", &settings);
+	n = MESSAGE_PUT(buf, sizeof(buf), "db", PACKET_SETTINGS, &settings);
 	CHECK(IS_GT(n, 0) && IS_EQ(wire_open(buf, n, &packet), WIRE_GOOD));
-	CHECK(settings_code_get(&packet, &got));
+	CHECK(MESSAGE_GET(&packet, PACKET_SETTINGS, &got));
 	CHECK(IS_MEM(&settings, &got, sizeof(settings)));
 }
 
-CHECK_CASES(a_piece_of_large_settings_arrives,
+static void
+a_notice_of_silence_is_understood_and_no_other(void)
+{
+	struct wire_packet packet;
+	uint32_t sent = 7, node;
+	size_t n = MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_MUTE, &sent);
+
+	CHECK_EQ(wire_open(buf, n, &packet), WIRE_GOOD);
+	CHECK_EQ(message_identify(&packet), PACKET_MUTE);
+	CHECK(MESSAGE_GET(&packet, PACKET_MUTE, &node) && IS_EQ(node, 7));
+	CHECK(!MESSAGE_GET(&packet, PACKET_HERE, &node));
+	packet.in.size--;
+	CHECK(!MESSAGE_GET(&packet, PACKET_MUTE, &node));
+	packet.kind = 31;
+	CHECK_EQ(message_identify(&packet), PACKET_IDS);
+}
+
+CHECK_CASES(a_notice_of_silence_is_understood_and_no_other,
+    a_piece_of_large_settings_arrives,
     every_message_of_a_view_arrives_as_it_was_sent,
     a_report_arrives_as_it_was_sent,
     a_value_of_a_later_release_reads_as_unknown,

@@ -3,19 +3,14 @@
  * report_code.h - reports in packets and in JSON. The tables in report_code.c
  * name each field once.
  */
-#ifndef KEEPER_SERVICES_GROUP_REPORT_CODE_H
-#define KEEPER_SERVICES_GROUP_REPORT_CODE_H
-
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
+#ifndef PROTOCOL_REPORT_CODE_H
+#define PROTOCOL_REPORT_CODE_H
 
 #include "gauss/lsn.h"
+#include "lib/field.h"
 
 struct json;
 struct report;
-struct wire_in;
-struct wire_out;
 
 /*
  * Adds a WAL position to the open JSON object, as "" if the position is
@@ -24,10 +19,7 @@ struct wire_out;
 void report_code_print_position(
     struct json *json, const char *name, struct lsn lsn);
 
-void report_code_put(struct wire_out *out, const struct report *report);
-
-/* Returns false if the data is invalid. */
-bool report_code_get(struct wire_in *in, struct report *ret_report);
+extern const struct field report_fields[];
 
 /* Adds the fields that have a name in JSON to the open object. */
 void report_code_print(struct json *json, const struct report *report);
