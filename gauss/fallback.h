@@ -13,10 +13,6 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct wire_in;
-struct wire_out;
-
-#define FALLBACK_FILE      "%.100s.fallback"
 #define FALLBACK_NAMES_MAX 160
 #define FALLBACK_BYTES_MAX 512
 
@@ -40,13 +36,5 @@ struct fallback {
 	 */
 	bool is_on_trial;
 };
-
-void fallback_put(struct wire_out *out, const struct fallback *fallback);
-
-/*
- * Decodes a struct fallback. Invalid input gives an empty one, as if no change
- * had been undone.
- */
-void fallback_get(struct wire_in *in, struct fallback *ret_fallback);
 
 #endif

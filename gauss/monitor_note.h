@@ -12,7 +12,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define MONITOR_NOTE_FILE      "%.100s.monitor-note"
 #define MONITOR_NOTE_BYTES_MAX 320
 
 struct monitor_note {
@@ -28,15 +27,6 @@ struct monitor_note {
 	 */
 	unsigned tries;
 };
-
-/*
- * These two pure functions encode and decode a struct monitor_note. Invalid
- * input gives an empty one.
- */
-size_t monitor_note_put(
-    unsigned char buf[MONITOR_NOTE_BYTES_MAX], const struct monitor_note *note);
-void monitor_note_get(
-    const void *bytes, size_t nbytes, struct monitor_note *ret_note);
 
 /*
  * Writes the note to RESOURCE.monitor-note, unless the file already has this

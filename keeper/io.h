@@ -70,8 +70,7 @@
 	/* Files that survive a power cut. */ \
 	X(store_worker_start) X(store_worker_stop) \
 	X(store_worker_write) X(store_worker_receive) \
-	X(store_list) X(store_read) X(store_read_state) X(store_read_history) \
-	X(store_read_exported) X(store_read_watermark) X(store_read_fencings) \
+	X(store_list) X(store_read) X(store_load) \
 	X(store_keep_as_former) \
 	/* Files that the next keeper process or the agents read or write. */ \
 	X(own_file_replace) X(small_file_read) X(small_file_read_head) \

@@ -9,12 +9,11 @@
 #include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/settings/setting_table.h"
-#include "lib/field.h"
 #include "lib/own_files.h"
 #include "lib/run_file.h"
 #include "lib/text.h"
 #include "lib/why.h"
-#include "lib/wire.h"
+#include "protocol/files.h"
 
 static void
 drop_change(struct untried *list, unsigned i)
@@ -252,49 +251,7 @@ decide_untried_notice(struct untried *list, const char *conf, uint64_t server)
 	}
 }
 
-/* A newer GaussHA version may append data to the file after the last change. */
-static const struct field list_fields[] = {
-	{ NULL, FIELD_IS_NUMBER(struct untried, nfailures, 4) },
-	{ NULL, FIELD_IS_NUMBER(struct untried, n, 2), .max = UNTRIED_MAX },
-	{ FIELD_END },
-};
-
-static const struct field change_fields[] = {
-	{ NULL, FIELD_IS_TEXT(struct untried_change, name) },
-	{ NULL, FIELD_IS_TEXT(struct untried_change, value) },
-	{ NULL, FIELD_IS_TEXT(struct untried_change, before) },
-	{ NULL, FIELD_IS_FLAG(struct untried_change, had_line) },
-	{ NULL, FIELD_IS_FLAG(struct untried_change, is_reloadable) },
-	{ NULL, FIELD_IS_FLAG(struct untried_change, is_undone) },
-	{ NULL, FIELD_IS_FLAG(struct untried_change, has_failed) },
-	{ NULL, FIELD_IS_FLAG(struct untried_change, is_awaited) },
-	{ NULL, FIELD_IS_NUMBER(struct untried_change, replaced, 4) },
-	{ NULL, FIELD_IS_NUMBER(struct untried_change, server, 8) },
-	{ FIELD_END },
-};
-
-void
-untried_put(struct wire_out *out, const struct untried *list)
-{
-	fallback_put(out, &list->notice);
-	fields_put(out, list_fields, list);
-	for (unsigned i = 0; i < list->n; i++)
-		fields_put(out, change_fields, &list->changes[i]);
-}
-
-void
-untried_get(struct wire_in *in, struct untried *ret_list)
-{
-	fallback_get(in, &ret_list->notice);
-	fields_get(in, list_fields, ret_list);
-	for (unsigned i = 0; i < ret_list->n; i++)
-		fields_get(in, change_fields, &ret_list->changes[i]);
-	if (!in->ok)
-		memset(ret_list, 0, sizeof(*ret_list));
-}
-
-#define LIST_FILE "%.100s.untried"
-#define LOCK_MS   2000
+#define LOCK_MS 2000
 
 uint64_t
 untried_identify_server(pid_t pid, int64_t *ret_age_ms)
@@ -313,20 +270,9 @@ untried_exists(const char *resource)
 {
 	char path[PATH_MAX];
 
-	snprintf(
-	    path, sizeof(path), OWN_DIRECTORY_STATE "/" LIST_FILE, resource);
+	snprintf(path, sizeof(path),
+	    OWN_DIRECTORY_STATE "/%.100s." STATE_SUFFIX_UNTRIED, resource);
 	return access(path, F_OK) == 0;
-}
-
-/* Reads a file for decoding. The result is valid until the next call. */
-static struct wire_in
-read_file(const char *directory, const char *name)
-{
-	static unsigned char bytes[UNTRIED_BYTES_MAX];
-	ssize_t n =
-	    small_file_read(directory, name, (char *)bytes, sizeof(bytes));
-
-	return (struct wire_in){ bytes, n < 0 ? 0 : (size_t)n, 0, true };
 }
 
 int
@@ -334,26 +280,32 @@ untried_open(const char *resource, struct untried *ret_list)
 {
 	int lock = run_file_lock(
 	    resource, "untried-lock", moment_after(moment_now(), LOCK_MS));
-	char name[NAME_MAX];
-	struct wire_in in;
+	static char bytes[UNTRIED_BYTES_MAX];
+	char name[FILES_NAME_MAX];
+	ssize_t n = small_file_read(OWN_DIRECTORY_STATE,
+	    files_name(STORED_UNTRIED, resource, name), bytes, sizeof(bytes));
 
-	snprintf(name, sizeof(name), LIST_FILE, resource);
-	in = read_file(OWN_DIRECTORY_STATE, name);
-	untried_get(&in, ret_list);
+	(void)FILES_GET(
+	    bytes, n < 0 ? 0 : (size_t)n, resource, STORED_UNTRIED, ret_list);
 	return lock;
 }
 
 static bool
-update_file(const char *directory, const char *name, const struct wire_out *out,
-    struct why *why)
+update_file(const char *directory, enum stored_id id, const char *resource,
+    const void *value, struct why *why)
 {
-	struct wire_in present = read_file(directory, name);
+	static unsigned char bytes[UNTRIED_BYTES_MAX];
+	static char present[UNTRIED_BYTES_MAX];
+	char name[FILES_NAME_MAX];
+	size_t n = fields_encode(
+	    &stored_files[id].format, bytes, sizeof(bytes), resource, value);
 	int error;
 
-	if (present.size == out->n &&
-	    memcmp(present.bytes, out->bytes, out->n) == 0)
+	if (small_file_read(directory, files_name(id, resource, name), present,
+		sizeof(present)) == (ssize_t)n &&
+	    memcmp(present, bytes, n) == 0)
 		return true;
-	error = own_file_replace(directory, name, out->bytes, out->n);
+	error = own_file_replace(directory, name, bytes, n);
 	if (error == 0)
 		return true;
 	return why_fail(
@@ -363,20 +315,11 @@ update_file(const char *directory, const char *name, const struct wire_out *out,
 bool
 untried_store(const char *resource, const struct untried *list, struct why *why)
 {
-	static unsigned char bytes[UNTRIED_BYTES_MAX];
-	struct wire_out out = { bytes, sizeof(bytes), 0, true };
-	char name[NAME_MAX];
-
-	untried_put(&out, list);
-	snprintf(name, sizeof(name), LIST_FILE, resource);
-	if (!update_file(OWN_DIRECTORY_STATE, name, &out, why))
+	if (!update_file(
+		OWN_DIRECTORY_STATE, STORED_UNTRIED, resource, list, why))
 		return false;
-	out.n = 0;
-	fallback_put(&out, &list->notice);
-	snprintf(name, sizeof(name), FALLBACK_FILE, resource);
-	/*
-	 * Ignore an error, because every monitor action writes this file again.
-	 */
-	(void)update_file(OWN_DIRECTORY_RUN, name, &out, NULL);
+	/* Ignore an error, because every monitor writes this file again. */
+	(void)update_file(
+	    OWN_DIRECTORY_RUN, STORED_FALLBACK, resource, &list->notice, NULL);
 	return true;
 }

@@ -122,11 +122,6 @@ void decide_untried_redone(
 void decide_untried_notice(
     struct untried *list, const char *conf, uint64_t server);
 
-void untried_put(struct wire_out *out, const struct untried *list);
-
-/* Decodes the list of changes. Invalid input gives an empty list. */
-void untried_get(struct wire_in *in, struct untried *ret_list);
-
 /*
  * Returns a number that identifies the server process `pid`, or 0 if that
  * process does not exist. ret_age_ms may be NULL.

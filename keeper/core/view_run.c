@@ -9,7 +9,6 @@
 #include "keeper/core/sync/syncrep.h"
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_send.h"
-#include "keeper/services/store/disk_queue.h"
 #include "keeper/services/store/store.h"
 #include "lib/log.h"
 
@@ -19,17 +18,12 @@ static void apply_effects(struct database *database,
 static void
 write_stored_state(struct database *database, struct moment now)
 {
-	static unsigned char buf[STORE_BYTES_MAX];
 	struct view_effects effects;
-	char file[STORE_NAME_MAX];
-	size_t n = store_put_state(
-	    buf, sizeof(buf), database->name, &database->view.writing);
 
-	store_record_file(database->name, file);
 	database->view_run.writing_since = now;
-	if (n > 0 && database->view_run.nabandoned == 0 &&
-	    disk_queue_write(database->keeper,
-		database->tag | DATABASE_TAG_STATE, file, buf, n))
+	if (database->view_run.nabandoned == 0 &&
+	    store_queue(database->keeper, database->tag | DATABASE_TAG_STATE,
+		STORED_RECORD, database->name, &database->view.writing))
 		return;
 	if (database->view_run.nabandoned == 0)
 		log_error("%s: the record cannot be given to the disk",

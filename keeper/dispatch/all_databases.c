@@ -38,8 +38,9 @@ load_watermark(struct database *database, bool has_record)
 {
 	struct watermark mark;
 	struct why why;
-	enum store_found found = database->keeper->io->store_read_watermark(
-	    database->keeper->state_directory, database->name, &mark, &why);
+	enum store_found found =
+	    database->keeper->io->store_load(database->keeper->state_directory,
+		STORED_WATERMARK, database->name, &mark, &why);
 
 	if (found == STORE_BROKEN)
 		log_warning("%s", why.text);
@@ -53,22 +54,24 @@ load_database(struct keeper *keeper, const char *name)
 	const struct keeper_io *io = keeper->io;
 	static struct stored_state stored;
 	static struct history history;
+	struct history_marks marks;
 	struct database *database;
 	struct why why;
-	enum store_found found =
-	    io->store_read_state(keeper->state_directory, name, &stored, &why);
+	enum store_found found = io->store_load(
+	    keeper->state_directory, STORED_RECORD, name, &stored, &why);
 
 	if (found == STORE_BROKEN)
 		log_error(
 		    "%s: this node does not count in decisions until it has synchronized with the other nodes",
 
 		    why.text);
-	if (io->store_read_history(
-		keeper->state_directory, name, &history, &why) == STORE_BROKEN)
+	if (io->store_load(keeper->state_directory, STORED_HISTORY, name,
+		&history, &why) == STORE_BROKEN)
 		log_warning("%s", why.text);
-	if (io->store_read_exported(
-		keeper->state_directory, name, &history, &why) == STORE_BROKEN)
+	if (io->store_load(keeper->state_directory, STORED_EXPORTED, name,
+		&marks, &why) == STORE_BROKEN)
 		log_warning("%s", why.text);
+	history_set_marks(&history, &marks);
 	database = add_database(
 	    keeper, name, found == STORE_FOUND ? &stored : NULL, &history);
 	if (database != NULL)

@@ -29,6 +29,7 @@
 #include "keeper/services/store/store.h"
 #include "links/link_message.h"
 #include "links/path_probes.h"
+#include "protocol/files.h"
 #include "protocol/messages.h"
 #include "protocol/request.h"
 #include "quorumd/peer_message.h"
@@ -631,7 +632,7 @@ write_record(unsigned char *buf)
 	static struct stored_state ledger;
 
 	ledger = (struct stored_state){ 13, true, sample_record() };
-	return store_put_state(buf, SAMPLE_MAX, "db", &ledger);
+	return FILES_PUT(buf, SAMPLE_MAX, "db", STORED_RECORD, &ledger);
 }
 
 static size_t
@@ -639,8 +640,8 @@ repeat_record(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	static struct stored_state ledger;
 
-	return store_get_state(bytes, n, "db", &ledger)
-		   ? store_put_state(buf, SAMPLE_MAX, "db", &ledger)
+	return FILES_GET(bytes, n, "db", STORED_RECORD, &ledger)
+		   ? FILES_PUT(buf, SAMPLE_MAX, "db", STORED_RECORD, &ledger)
 		   : 0;
 }
 
@@ -650,7 +651,7 @@ write_elected_record(unsigned char *buf)
 	static struct stored_state ledger;
 
 	ledger = (struct stored_state){ 13, true, sample_elected_record() };
-	return store_put_state(buf, SAMPLE_MAX, "db", &ledger);
+	return FILES_PUT(buf, SAMPLE_MAX, "db", STORED_RECORD, &ledger);
 }
 
 /* Since 0.5.0: the record of a region that has offered its turn. */
@@ -666,7 +667,7 @@ write_region_record(unsigned char *buf)
 
 	ledger = (struct stored_state){ 13, true, sample_elected_record() };
 	region_follow(&ledger.record, &region);
-	return store_put_state(buf, SAMPLE_MAX, "db", &ledger);
+	return FILES_PUT(buf, SAMPLE_MAX, "db", STORED_RECORD, &ledger);
 }
 
 /* Since 0.5.0: the marks say who has paused promotions. */
@@ -679,7 +680,7 @@ write_paused_record(unsigned char *buf)
 	ledger.record.paused = false;
 	ledger.record.marks = 0;
 	pause_order(&ledger.record, PAUSE_BY_MAINTENANCE, true);
-	return store_put_state(buf, SAMPLE_MAX, "db", &ledger);
+	return FILES_PUT(buf, SAMPLE_MAX, "db", STORED_RECORD, &ledger);
 }
 
 static struct history *
@@ -696,7 +697,8 @@ sample_history(void)
 static size_t
 write_history(unsigned char *buf)
 {
-	return store_put_history(buf, SAMPLE_MAX, "db", sample_history());
+	return FILES_PUT(
+	    buf, SAMPLE_MAX, "db", STORED_HISTORY, sample_history());
 }
 
 static size_t
@@ -704,9 +706,18 @@ repeat_history(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	static struct history history;
 
-	return store_get_history(bytes, n, "db", &history)
-		   ? store_put_history(buf, SAMPLE_MAX, "db", &history)
+	return FILES_GET(bytes, n, "db", STORED_HISTORY, &history)
+		   ? FILES_PUT(buf, SAMPLE_MAX, "db", STORED_HISTORY, &history)
 		   : 0;
+}
+
+static size_t
+put_marks(const struct history *history, unsigned char *buf)
+{
+	struct history_marks marks;
+
+	history_get_marks(history, &marks);
+	return FILES_PUT(buf, SAMPLE_MAX, "db", STORED_EXPORTED, &marks);
 }
 
 static size_t
@@ -716,17 +727,19 @@ write_told(unsigned char *buf)
 
 	(void)history_export_to(history, "host=10.0.0.9 dbname=history");
 	(void)history_mark(history, 41, 1700000600);
-	return store_put_exported(buf, SAMPLE_MAX, "db", history);
+	return put_marks(history, buf);
 }
 
 static size_t
 repeat_told(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	struct history *history = sample_history();
+	struct history_marks marks;
 
-	return store_get_exported(bytes, n, "db", history)
-		   ? store_put_exported(buf, SAMPLE_MAX, "db", history)
-		   : 0;
+	if (!FILES_GET(bytes, n, "db", STORED_EXPORTED, &marks))
+		return 0;
+	history_set_marks(history, &marks);
+	return put_marks(history, buf);
 }
 
 static size_t
@@ -737,7 +750,7 @@ write_fencings(unsigned char *buf)
 	memset(&fencings, 0, sizeof(fencings));
 	(void)fencings_add(&fencings, &sample_fencings[0]);
 	(void)fencings_add(&fencings, &sample_fencings[1]);
-	return store_put_fencings(buf, SAMPLE_MAX, &fencings);
+	return FILES_PUT(buf, SAMPLE_MAX, NULL, STORED_FENCINGS, &fencings);
 }
 
 static size_t
@@ -745,8 +758,9 @@ repeat_fencings(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	static struct fencings fencings;
 
-	return store_get_fencings(bytes, n, &fencings)
-		   ? store_put_fencings(buf, SAMPLE_MAX, &fencings)
+	return FILES_GET(bytes, n, NULL, STORED_FENCINGS, &fencings)
+		   ? FILES_PUT(
+			 buf, SAMPLE_MAX, NULL, STORED_FENCINGS, &fencings)
 		   : 0;
 }
 
@@ -818,10 +832,7 @@ static const struct untried sample_untried = {
 static size_t
 put_untried(const struct untried *list, unsigned char *buf)
 {
-	struct wire_out out = { buf, SAMPLE_MAX, 0, true };
-
-	untried_put(&out, list);
-	return out.n;
+	return FILES_PUT(buf, SAMPLE_MAX, NULL, STORED_UNTRIED, list);
 }
 
 static size_t
@@ -835,7 +846,7 @@ repeat_untried(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	static struct untried list;
 
-	untried_get(&(struct wire_in){ bytes, n, 0, true }, &list);
+	(void)FILES_GET(bytes, n, NULL, STORED_UNTRIED, &list);
 	return put_untried(&list, buf);
 }
 
@@ -862,13 +873,19 @@ write_replay_report(unsigned char *buf)
 static size_t
 write_ending(unsigned char *buf)
 {
-	return cause_watch_put(buf, (struct ending){ ENDING_CUT_OFF, 7 });
+	const struct ending ending = { ENDING_CUT_OFF, 7 };
+
+	return FILES_PUT(buf, SAMPLE_MAX, NULL, STORED_ENDING, &ending);
 }
 
 static size_t
 repeat_ending(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
-	return cause_watch_put(buf, cause_watch_get(bytes, n));
+	struct ending ending;
+
+	return FILES_GET(bytes, n, NULL, STORED_ENDING, &ending)
+		   ? FILES_PUT(buf, SAMPLE_MAX, NULL, STORED_ENDING, &ending)
+		   : 0;
 }
 
 static size_t
@@ -892,7 +909,8 @@ static const struct symptoms sample_symptoms = {
 static size_t
 write_note(unsigned char *buf)
 {
-	return monitor_note_put(buf, &sample_symptoms.note);
+	return FILES_PUT(buf, MONITOR_NOTE_BYTES_MAX, NULL, STORED_NOTE,
+	    &sample_symptoms.note);
 }
 
 static size_t
@@ -900,8 +918,8 @@ repeat_note(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	struct monitor_note note;
 
-	monitor_note_get(bytes, n, &note);
-	return monitor_note_put(buf, &note);
+	(void)FILES_GET(bytes, n, NULL, STORED_NOTE, &note);
+	return FILES_PUT(buf, MONITOR_NOTE_BYTES_MAX, NULL, STORED_NOTE, &note);
 }
 
 static size_t

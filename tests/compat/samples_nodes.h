@@ -17,6 +17,7 @@
 #include "keeper/features/nodes/identity.h"
 #include "keeper/services/store/store.h"
 #include "links/link_message.h"
+#include "protocol/files.h"
 #include "protocol/messages.h"
 #include "protocol/part_code.h"
 #include "protocol/remote_command.h"
@@ -72,7 +73,7 @@ write_access(unsigned char *buf)
 				{ AF_INET6, { 0x20, 1, 0xd,
 						0xb8, [15] = 2 } } } } } } };
 
-	return access_facts_put(buf, STORE_BYTES_MAX, &facts);
+	return FILES_PUT(buf, STORE_BYTES_MAX, NULL, STORED_ACCESS, &facts);
 }
 
 static size_t
@@ -80,8 +81,9 @@ repeat_access(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	static struct access_facts facts;
 
-	return access_facts_get(bytes, n, &facts)
-		   ? access_facts_put(buf, STORE_BYTES_MAX, &facts)
+	return FILES_GET(bytes, n, NULL, STORED_ACCESS, &facts)
+		   ? FILES_PUT(
+			 buf, STORE_BYTES_MAX, NULL, STORED_ACCESS, &facts)
 		   : 0;
 }
 
@@ -183,7 +185,7 @@ write_region_access(unsigned char *buf)
 	static struct access_facts facts;
 	struct access_database *database = &facts.databases[0];
 
-	if (!access_facts_get(buf, write_access(buf), &facts))
+	if (!FILES_GET(buf, write_access(buf), NULL, STORED_ACCESS, &facts))
 		return 0;
 	strcpy(database->owner_name, "omm");
 	database->awaits_resource = true;
@@ -191,7 +193,7 @@ write_region_access(unsigned char *buf)
 	    (struct access_regions){ 77, 1, { { AF_INET, { 10, 0, 2, 11 } } } };
 	database->nodes = (struct access_nodes){ true, 1,
 		{ { 1, true, .proof = ACCESS_PROOF_WEAK } } };
-	return access_facts_put(buf, STORE_BYTES_MAX, &facts);
+	return FILES_PUT(buf, STORE_BYTES_MAX, NULL, STORED_ACCESS, &facts);
 }
 
 static size_t
@@ -225,7 +227,7 @@ write_watermark(unsigned char *buf)
 		.other_loss_id = 5,
 		.lost = { { 0x3000000 }, { 0x3000100 }, true } };
 
-	return store_put_watermark(buf, STORE_BYTES_MAX, "db", &mark);
+	return FILES_PUT(buf, STORE_BYTES_MAX, "db", STORED_WATERMARK, &mark);
 }
 
 static size_t
@@ -233,7 +235,7 @@ write_identified_watermark(unsigned char *buf)
 {
 	const struct watermark mark = { .incarnation = 77, .cluster = 7 };
 
-	return store_put_watermark(buf, STORE_BYTES_MAX, "db", &mark);
+	return FILES_PUT(buf, STORE_BYTES_MAX, "db", STORED_WATERMARK, &mark);
 }
 
 static size_t
@@ -241,8 +243,9 @@ repeat_watermark(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	struct watermark mark;
 
-	return store_get_watermark(bytes, n, "db", &mark)
-		   ? store_put_watermark(buf, STORE_BYTES_MAX, "db", &mark)
+	return FILES_GET(bytes, n, "db", STORED_WATERMARK, &mark)
+		   ? FILES_PUT(
+			 buf, STORE_BYTES_MAX, "db", STORED_WATERMARK, &mark)
 		   : 0;
 }
 
@@ -259,8 +262,8 @@ static const struct introduction sample_introduction = { .is_served = true,
 static size_t
 write_roster(unsigned char *buf)
 {
-	return store_put_roster(
-	    buf, STORE_BYTES_MAX, &sample_introduction.roster);
+	return FILES_PUT(buf, STORE_BYTES_MAX, NULL, STORED_ROSTER,
+	    &sample_introduction.roster);
 }
 
 static size_t
@@ -268,8 +271,9 @@ repeat_roster(const unsigned char *bytes, size_t n, unsigned char *buf)
 {
 	struct roster roster;
 
-	return store_get_roster(bytes, n, &roster)
-		   ? store_put_roster(buf, STORE_BYTES_MAX, &roster)
+	return FILES_GET(bytes, n, NULL, STORED_ROSTER, &roster)
+		   ? FILES_PUT(
+			 buf, STORE_BYTES_MAX, NULL, STORED_ROSTER, &roster)
 		   : 0;
 }
 

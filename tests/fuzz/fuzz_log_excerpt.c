@@ -6,6 +6,7 @@
 
 #include "gauss/monitor_note.h"
 #include "gauss/sessions/lost_files.h"
+#include "protocol/files.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -14,7 +15,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct monitor_note note;
 
-	monitor_note_get(data, size, &note);
+	(void)FILES_GET(data, size, NULL, STORED_NOTE, &note);
 	if (strnlen(note.obstacle, sizeof(note.obstacle)) ==
 	    sizeof(note.obstacle))
 		abort();

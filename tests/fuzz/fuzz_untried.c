@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "lib/wire.h"
+#include "protocol/files.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -12,15 +13,13 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static unsigned char bytes[UNTRIED_BYTES_MAX];
 	static struct untried list;
-	struct wire_out out = { bytes, sizeof(bytes), 0, true };
 
-	untried_get(&(struct wire_in){ data, size, 0, true }, &list);
+	(void)FILES_GET(data, size, NULL, STORED_UNTRIED, &list);
 	(void)decide_untried_undo(&list, "a = 1\n");
 	decide_untried_notice(&list, "a = 1\n", 1);
 	decide_untried_settle(&list, 1);
 	decide_untried_redone(&list, 1, 1);
-	untried_put(&out, &list);
-	if (!out.ok)
+	if (FILES_PUT(bytes, sizeof(bytes), NULL, STORED_UNTRIED, &list) == 0)
 		abort();
 	return 0;
 }

@@ -19,11 +19,10 @@
 #include "lib/account.h"
 #include "lib/wire.h"
 #include "links/config.h"
+#include "protocol/files.h"
 #include "protocol/request.h"
 
 struct config;
-
-#define ACCESS_FACTS_FILE "local-access"
 
 /*
  * How far the rules may close a database's ports. The database's owner chooses
@@ -124,14 +123,7 @@ struct access_facts {
 /* Returns false if no database needs packet filter rules. */
 bool access_facts_need_rules(const struct access_facts *facts);
 
-/* Encode and decode the contents of ACCESS_FACTS_FILE. They return 0 or false
- * if the data does not fit or is invalid. */
-size_t access_facts_put(
-    unsigned char *buf, size_t size, const struct access_facts *facts);
-bool access_facts_get(
-    const void *bytes, size_t nbytes, struct access_facts *ret_facts);
-
-/* Reads ACCESS_FACTS_FILE from directory. If the file is missing or damaged,
+/* Reads STATE_FILE_ACCESS from directory. If the file is missing or damaged,
  * *ret_facts has no databases; damage is logged. */
 void access_facts_load(const char *directory, struct access_facts *ret_facts);
 

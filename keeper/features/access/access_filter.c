@@ -24,6 +24,7 @@
 #include "lib/text.h"
 #include "links/cmap_config.h"
 #include "links/ring_filter.h"
+#include "protocol/files.h"
 
 /*
  * A plan has the facts for the next rules of the packet filter.
@@ -428,12 +429,13 @@ store_facts(struct keeper *keeper)
 {
 	struct access_filter *filter = &keeper->access_filter;
 	static unsigned char buf[STORE_BYTES_MAX];
-	size_t n = access_facts_put(buf, sizeof(buf), &filter->plan.facts);
+	size_t n = FILES_PUT(
+	    buf, sizeof(buf), NULL, STORED_ACCESS, &filter->plan.facts);
 
 	if (n == 0 ||
 	    (n == filter->nstored && memcmp(buf, filter->stored, n) == 0) ||
 	    !disk_queue_write(
-		keeper, ACCESS_FILTER_TAG, ACCESS_FACTS_FILE, buf, n))
+		keeper, ACCESS_FILTER_TAG, STATE_FILE_ACCESS, buf, n))
 		return;
 	memcpy(filter->stored, buf, n);
 	filter->nstored = n;
@@ -626,8 +628,8 @@ access_filter_start(struct keeper *keeper, struct moment now)
 
 	keeper->io->access_facts_load(
 	    keeper->state_directory, &filter->plan.facts);
-	filter->nstored = access_facts_put(
-	    filter->stored, sizeof(filter->stored), &filter->plan.facts);
+	filter->nstored = FILES_PUT(filter->stored, sizeof(filter->stored),
+	    NULL, STORED_ACCESS, &filter->plan.facts);
 	keeper->io->access_watch_start();
 	access_filter_tick(keeper, now);
 }

@@ -19,11 +19,12 @@
 #include "keeper/services/store/store.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
+#include "protocol/files.h"
 
 struct keeper;
 struct request_registration;
 
-/* The tag for writes of ACCESS_FACTS_FILE in the disk queue. It is higher than
+/* The tag for writes of STATE_FILE_ACCESS in the disk queue. It is higher than
  * the tags of all databases. */
 #define ACCESS_FILTER_TAG 1001
 
@@ -86,7 +87,7 @@ struct access_filter {
 	struct moment ordered_at; /* the last run of close_order_tick() */
 	struct access_outcome *outcome;
 	size_t nstored;
-	/* The content of ACCESS_FACTS_FILE as it was last written. */
+	/* The content of STATE_FILE_ACCESS as it was last written. */
 	unsigned char stored[STORE_BYTES_MAX];
 };
 

@@ -27,8 +27,8 @@ fencing_history_init(struct keeper *keeper)
 	struct why why;
 
 	memset(history, 0, sizeof(*history));
-	if (keeper->io->store_read_fencings(keeper->state_directory,
-		&history->fencings, &why) == STORE_BROKEN)
+	if (keeper->io->store_load(keeper->state_directory, STORED_FENCINGS,
+		NULL, &history->fencings, &why) == STORE_BROKEN)
 		log_warning("%s", why.text);
 	history->nknown = history->fencings.n;
 }
@@ -37,14 +37,11 @@ static void
 write_file(struct keeper *keeper)
 {
 	struct fencing_history *history = &keeper->fencing_history;
-	static unsigned char buf[STORE_BYTES_MAX];
-	size_t n;
 
 	if (!history->is_new || history->is_written)
 		return;
-	n = store_put_fencings(buf, sizeof(buf), &history->fencings);
-	if (n == 0 || !disk_queue_write(keeper, FENCING_HISTORY_TAG,
-			  STORE_FENCINGS_FILE, buf, n))
+	if (!store_queue(keeper, FENCING_HISTORY_TAG, STORED_FENCINGS, NULL,
+		&history->fencings))
 		return;
 	history->is_written = true;
 	history->is_new = false;

@@ -12,11 +12,6 @@
 #include "keeper/services/store/store.h"
 #include "lib/wire.h"
 
-#define ENDING_FILE "%s.ending"
-/* This file in the run directory shows that a keeper has already read
- * ENDING_FILE since the boot. */
-#define READ_FILE "%s.ending-read"
-
 /*
  * A gap between two ticks counts as a stall of this node if it lasts this long.
  * The limit is higher if the cluster tolerates longer stalls.
@@ -39,45 +34,19 @@
 #define SILENT_AGAIN_MS 400
 #define ADD_AGAIN_MS    1000
 
-size_t
-cause_watch_put(unsigned char *buf, struct ending ending)
-{
-	struct wire_out out = {
-		.bytes = buf, .size = CAUSE_WATCH_BYTES_MAX, .ok = true
-	};
-
-	wire_put(&out, ending.kind, 1);
-	wire_put(&out, ending.term, 8);
-	return out.n;
-}
-
-struct ending
-cause_watch_get(const void *bytes, size_t nbytes)
-{
-	struct wire_in in = { bytes, nbytes, 0, true };
-	struct ending ending;
-
-	ending.kind = (enum ending_kind)wire_get_upto(&in, 1, ENDING_KINDS - 1);
-	ending.term = wire_get(&in, 8);
-	return in.ok ? ending : (struct ending){ ENDING_UNKNOWN, 0 };
-}
-
 static void
 load_ending(struct database *database)
 {
-	static unsigned char buf[STORE_BYTES_MAX];
 	const struct keeper *keeper = database->keeper;
 	struct cause_watch *watch = &database->cause_watch;
-	char name[STORE_NAME_MAX], mark[2];
+	char name[FILES_NAME_MAX], mark[2];
 	struct why why;
 	bool has_booted;
-	size_t n = 0;
 
-	snprintf(name, sizeof(name), ENDING_FILE, database->name);
-	if (keeper->io->store_read(
-		keeper->state_directory, name, buf, &n, &why) == STORE_FOUND)
-		watch->stored = cause_watch_get(buf, n);
-	snprintf(name, sizeof(name), READ_FILE, database->name);
+	(void)keeper->io->store_load(keeper->state_directory, STORED_ENDING,
+	    database->name, &watch->stored, &why);
+	snprintf(
+	    name, sizeof(name), "%s." RUN_SUFFIX_ENDING_READ, database->name);
 	has_booted = keeper->io->small_file_read_head(
 			 keeper->run_directory, name, mark, sizeof(mark)) < 0;
 	if (has_booted)
@@ -96,8 +65,6 @@ static void
 store_ending(struct database *database, struct moment now)
 {
 	struct cause_watch *watch = &database->cause_watch;
-	unsigned char buf[CAUSE_WATCH_BYTES_MAX];
-	char name[STORE_NAME_MAX];
 
 	if ((watch->ending.kind == watch->stored.kind &&
 		watch->ending.term == watch->stored.term) ||
@@ -106,10 +73,9 @@ store_ending(struct database *database, struct moment now)
 		view_is_active(&database->view) &&
 		!fence_is_target(database->keeper)))
 		return;
-	snprintf(name, sizeof(name), ENDING_FILE, database->name);
-	watch->is_writing = disk_queue_write(database->keeper,
-	    database->tag | DATABASE_TAG_ENDING, name, buf,
-	    cause_watch_put(buf, watch->ending));
+	watch->is_writing =
+	    store_queue(database->keeper, database->tag | DATABASE_TAG_ENDING,
+		STORED_ENDING, database->name, &watch->ending);
 	if (watch->is_writing)
 		watch->stored = watch->ending;
 }

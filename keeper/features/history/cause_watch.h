@@ -35,10 +35,4 @@ void cause_watch_tick(struct database *database, struct moment now);
 void cause_watch_on_written(
     struct database *database, bool ok, struct moment now);
 
-/* These encode and decode the file <database>.ending. Invalid input is decoded
- * as ENDING_UNKNOWN. */
-#define CAUSE_WATCH_BYTES_MAX 32
-size_t cause_watch_put(unsigned char *buf, struct ending ending);
-struct ending cause_watch_get(const void *bytes, size_t nbytes);
-
 #endif

@@ -69,18 +69,15 @@ metadatabase_export_backlog(const struct database *database)
 static void
 write_exported(struct database *database)
 {
-	static unsigned char buf[STORE_BYTES_MAX];
 	struct metadatabase_export *export = &database->metadatabase_export;
-	char file[STORE_NAME_MAX];
-	size_t n;
+	struct history_marks marks;
 
 	if (!export->is_exported_new || export->is_exported_written)
 		return;
-	store_exported_file(database->name, file);
-	n = store_put_exported(
-	    buf, sizeof(buf), database->name, &database->history);
-	if (n == 0 || !disk_queue_write(database->keeper,
-			  database->tag | DATABASE_TAG_EXPORTED, file, buf, n))
+	history_get_marks(&database->history, &marks);
+	if (!store_queue(database->keeper,
+		database->tag | DATABASE_TAG_EXPORTED, STORED_EXPORTED,
+		database->name, &marks))
 		return;
 	export->is_exported_written = true;
 	export->is_exported_new = false;

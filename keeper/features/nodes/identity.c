@@ -8,10 +8,10 @@
 #include "keeper/features/region/region_trust.h"
 #include "keeper/keeper.h"
 #include "keeper/services/store/disk_queue.h"
+#include "keeper/services/store/store.h"
 #include "lib/log.h"
 #include "protocol/messages.h"
 
-#define PACKET_MAX 1024
 /*
  * For this long after it was last in a majority that had a primary, a node
  * tells new members of the group that its cluster is serving. It cannot use its
@@ -38,15 +38,15 @@ set_aside(struct keeper *keeper, const char *file)
 static bool
 set_watermark_aside(struct keeper *keeper, const char *database)
 {
-	char file[STORE_NAME_MAX];
+	char file[FILES_NAME_MAX];
 	struct watermark mark;
 	struct why why;
 
-	if (keeper->io->store_read_watermark(keeper->state_directory, database,
-		&mark, &why) == STORE_FOUND &&
+	if (keeper->io->store_load(keeper->state_directory, STORED_WATERMARK,
+		database, &mark, &why) == STORE_FOUND &&
 	    mark.cluster != 0)
 		return true;
-	store_watermark_file(database, file);
+	files_name(STORED_WATERMARK, database, file);
 	return set_aside(keeper, file);
 }
 
@@ -59,7 +59,7 @@ set_settings_aside(struct keeper *keeper, const char *database)
 {
 	static const char *const suffixes[] = { LAST_RUN_FACTS, LAST_RUN_COPIES,
 		LAST_RUN_PARAMS, REGION_KEY_MARK };
-	char file[STORE_NAME_MAX];
+	char file[FILES_NAME_MAX];
 
 	for (size_t i = 0; i < sizeof(suffixes) / sizeof(suffixes[0]); i++) {
 		snprintf(
@@ -75,17 +75,15 @@ set_settings_aside(struct keeper *keeper, const char *database)
 static bool
 set_database_aside(struct keeper *keeper, const char *database)
 {
-	char history[STORE_NAME_MAX], exported[STORE_NAME_MAX];
-	char record[STORE_NAME_MAX];
+	char file[FILES_NAME_MAX], record[FILES_NAME_MAX];
 
-	store_history_file(database, history);
-	store_exported_file(database, exported);
-	store_record_file(database, record);
+	files_name(STORED_RECORD, database, record);
 	log_warning("%s: the record here is void, and is kept as %s.former",
 	    database, record);
 	return set_settings_aside(keeper, database) &&
 	       set_watermark_aside(keeper, database) &&
-	       set_aside(keeper, history) && set_aside(keeper, exported) &&
+	       set_aside(keeper, files_name(STORED_HISTORY, database, file)) &&
+	       set_aside(keeper, files_name(STORED_EXPORTED, database, file)) &&
 	       set_aside(keeper, record);
 }
 
@@ -99,8 +97,8 @@ set_all_aside(struct keeper *keeper)
 	for (unsigned i = 0; i < n; i++)
 		if (!set_database_aside(keeper, names[i]))
 			return false;
-	return set_aside(keeper, STORE_FENCINGS_FILE) &&
-	       set_aside(keeper, STORE_ROSTER_FILE) &&
+	return set_aside(keeper, STATE_FILE_FENCINGS) &&
+	       set_aside(keeper, STATE_FILE_ROSTER) &&
 	       keeper->io->left_out_save(
 		   keeper->state_directory, 0, 0, &keeper->identity.failure) &&
 	       set_aside(keeper, OWN_FILE_VOID);
@@ -137,12 +135,12 @@ identity_start(struct keeper *keeper)
 		identity->is_void = !set_all_aside(keeper);
 	if (identity->is_void)
 		log_error("%s", identity->failure.text);
-	found =
-	    keeper->io->store_read(directory, STORE_ROSTER_FILE, buf, &n, &why);
-	if (found == STORE_FOUND && store_get_roster(buf, n, &identity->roster))
+	found = keeper->io->store_load(
+	    directory, STORED_ROSTER, NULL, &identity->roster, &why);
+	if (found == STORE_FOUND)
 		return;
 	if (found != STORE_NONE)
-		log_warning("%s/" STORE_ROSTER_FILE
+		log_warning("%s/" STATE_FILE_ROSTER
 			    " is damaged: the other nodes will replace it",
 		    directory);
 	begin_installation(keeper);
@@ -178,15 +176,12 @@ static void
 save_roster(struct keeper *keeper, struct moment now)
 {
 	struct identity *identity = &keeper->identity;
-	unsigned char buf[PACKET_MAX];
-	size_t n;
 
 	if (!identity->is_unsaved || identity->is_writing ||
 	    moment_left_ms(identity->write_at, now) > 0)
 		return;
-	n = store_put_roster(buf, sizeof(buf), &identity->roster);
-	identity->is_writing = n > 0 && disk_queue_write(keeper, IDENTITY_TAG,
-					    STORE_ROSTER_FILE, buf, n);
+	identity->is_writing = store_queue(
+	    keeper, IDENTITY_TAG, STORED_ROSTER, NULL, &identity->roster);
 	identity->is_unsaved = !identity->is_writing;
 }
 

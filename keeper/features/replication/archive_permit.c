@@ -20,9 +20,9 @@
 #define COMPARE_MS 1000
 
 static const char *
-file_name(const struct database *database, char ret_name[STORE_NAME_MAX])
+file_name(const struct database *database, char ret_name[FILES_NAME_MAX])
 {
-	snprintf(ret_name, STORE_NAME_MAX, "%.63s" STORAGE_PERMIT_SUFFIX,
+	snprintf(ret_name, FILES_NAME_MAX, "%.63s" STORAGE_PERMIT_SUFFIX,
 	    database->name);
 	return ret_name;
 }
@@ -32,7 +32,7 @@ load(struct database *database)
 {
 	const struct keeper *keeper = database->keeper;
 	struct archive_permit *state = &database->archive_permit;
-	char name[STORE_NAME_MAX], text[STORAGE_PERMIT_TEXT_MAX];
+	char name[FILES_NAME_MAX], text[STORAGE_PERMIT_TEXT_MAX];
 
 	if (keeper->io->small_file_read(keeper->run_directory,
 		file_name(database, name), text, sizeof(text)) > 0)
@@ -155,7 +155,7 @@ publish(struct database *database, struct moment now)
 	struct archive_permit *state = &database->archive_permit;
 	struct storage_permit permit = state->permit;
 	char text[STORAGE_PERMIT_TEXT_MAX], present[STORAGE_PERMIT_TEXT_MAX];
-	char name[STORE_NAME_MAX];
+	char name[FILES_NAME_MAX];
 	ssize_t n = keeper->io->small_file_read(keeper->run_directory,
 	    file_name(database, name), present, sizeof(present));
 	int error;

@@ -776,21 +776,15 @@ forget_loss(struct database *database)
 static void
 write_watermark(struct database *database, struct moment now)
 {
-	static unsigned char buf[STORE_BYTES_MAX];
 	struct own_data *own = &database->own_data;
-	char file[STORE_NAME_MAX];
-	size_t n;
 
 	if (!own->is_new || own->is_writing || database->view.is_writing ||
 	    database->grant != DATABASE_GRANT_NONE ||
 	    moment_is_recent(own->written_at, WRITE_MS, now))
 		return;
-	store_watermark_file(database->name, file);
-	n = store_put_watermark(
-	    buf, sizeof(buf), database->name, &own->watermark);
-	own->is_writing =
-	    n != 0 && disk_queue_write(database->keeper,
-			  database->tag | DATABASE_TAG_WATERMARK, file, buf, n);
+	own->is_writing = store_queue(database->keeper,
+	    database->tag | DATABASE_TAG_WATERMARK, STORED_WATERMARK,
+	    database->name, &own->watermark);
 	own->is_new = !own->is_writing;
 }
 

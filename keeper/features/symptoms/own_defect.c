@@ -9,6 +9,7 @@
 #include "lib/log.h"
 #include "lib/why.h"
 #include "lib/wire.h"
+#include "protocol/files.h"
 
 /*
  * Interval for reading the agent's file of defects. Reading it only at
@@ -93,11 +94,11 @@ read_fallback(const struct database *database, struct fallback *ret_fallback)
 	char name[NAME_MAX];
 	ssize_t n;
 
-	snprintf(name, sizeof(name), FALLBACK_FILE, database->name);
+	files_name(STORED_FALLBACK, database->name, name);
 	n = keeper->io->small_file_read_head(
 	    keeper->run_directory, name, (char *)bytes, sizeof(bytes));
-	fallback_get(&(struct wire_in){ bytes, n < 0 ? 0 : (size_t)n, 0, true },
-	    ret_fallback);
+	(void)FILES_GET(
+	    bytes, n < 0 ? 0 : (size_t)n, NULL, STORED_FALLBACK, ret_fallback);
 }
 
 void

@@ -11,6 +11,7 @@
 #include "keeper/keeper.h"
 #include "keeper/services/group/port_results.h"
 #include "lib/text.h"
+#include "protocol/files.h"
 #include "protocol/findings.h"
 
 #define JUDGE_MS 1000
@@ -55,13 +56,13 @@ read_note(struct database *database)
 	char name[NAME_MAX], bytes[MONITOR_NOTE_BYTES_MAX];
 	ssize_t n = 0;
 
-	snprintf(name, sizeof(name), MONITOR_NOTE_FILE, database->name);
+	files_name(STORED_NOTE, database->name, name);
 	if (database->is_registered && own != NULL &&
 	    (own->stream.is_now || own->stream.ms > 0))
 		n = keeper->io->small_file_read_head(
 		    keeper->run_directory, name, bytes, sizeof(bytes));
-	monitor_note_get(
-	    bytes, n < 0 ? 0 : (size_t)n, &database->result_watch.note);
+	(void)FILES_GET(bytes, n < 0 ? 0 : (size_t)n, NULL, STORED_NOTE,
+	    &database->result_watch.note);
 }
 
 static bool

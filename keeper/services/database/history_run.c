@@ -9,17 +9,10 @@
 static void
 write_history(struct database *database)
 {
-	static unsigned char buf[STORE_BYTES_MAX];
-	char file[STORE_NAME_MAX];
-	size_t n;
-
 	if (!database->history_run.is_new || database->history_run.is_writing)
 		return;
-	store_history_file(database->name, file);
-	n = store_put_history(
-	    buf, sizeof(buf), database->name, &database->history);
-	if (n == 0 || !disk_queue_write(database->keeper,
-			  database->tag | DATABASE_TAG_HISTORY, file, buf, n))
+	if (!store_queue(database->keeper, database->tag | DATABASE_TAG_HISTORY,
+		STORED_HISTORY, database->name, &database->history))
 		return;
 	database->history_run.is_writing = true;
 	database->history_run.is_new = false;

@@ -198,6 +198,28 @@ history_mark(struct history *history, uint64_t term, int64_t when_s)
 	return true;
 }
 
+void
+history_get_marks(
+    const struct history *history, struct history_marks *ret_marks)
+{
+	TEXT_COPY(ret_marks->exported_to, history->exported_to);
+	ret_marks->n = 0;
+	for (unsigned i = 0; i < history->n; i++)
+		if (history->entries[i].is_exported)
+			ret_marks->marks[ret_marks->n++] =
+			    (struct history_mark){ history->entries[i].term,
+				    history->entries[i].when_s };
+}
+
+void
+history_set_marks(struct history *history, const struct history_marks *marks)
+{
+	(void)history_export_to(history, marks->exported_to);
+	for (unsigned i = 0; i < marks->n; i++)
+		(void)history_mark(
+		    history, marks->marks[i].term, marks->marks[i].when_s);
+}
+
 unsigned
 history_count_unexported(const struct history *history)
 {

@@ -173,6 +173,21 @@ bool history_export_to(struct history *history, const char *conninfo);
  */
 bool history_mark(struct history *history, uint64_t term, int64_t when_s);
 
+/* The entries that were exported, and to which metadatabase. */
+struct history_marks {
+	char exported_to[CONNINFO_MAX];
+	unsigned n;
+	struct history_mark {
+		uint64_t term;
+		int64_t when_s;
+	} marks[HISTORY_MAX];
+};
+
+void history_get_marks(
+    const struct history *history, struct history_marks *ret_marks);
+void history_set_marks(
+    struct history *history, const struct history_marks *marks);
+
 unsigned history_count_unexported(const struct history *history);
 
 /* True if the promotion may have lost acknowledged commits. */

@@ -1,13 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * store.h - the keeper's files.
- *
- * <database>.record has the stored state, <database>.history the completed
- * promotions, <database>.told the entries that were exported to the
- * metadatabase, <database>.watermark this node's watermark, <database>.ending
- * the event that last ended this node's service, fencings the fencings of all
- * nodes, and roster the identities of the cluster and its nodes, to which all
- * these files belong.
+ * store.h - reads and writes the keeper's files (protocol/files.h).
  *
  * A file is replaced as a whole and synced before the call returns, because the
  * promise to join no lower view must survive a power loss. A node without a
@@ -24,54 +17,19 @@
 #include "keeper/services/store/history.h"
 #include "keeper/services/store/watermark.h"
 #include "lib/wire.h"
+#include "protocol/files.h"
 
-struct roster;
+struct keeper;
 struct why;
 
-#define STORE_BYTES_MAX     16384
-#define STORE_NAME_MAX      (WIRE_NAME_MAX + 16)
-#define STORE_FENCINGS_FILE "fencings"
-#define STORE_ROSTER_FILE   "roster"
+#define STORE_BYTES_MAX 16384
 
 /*
- * These encode and decode the contents of the files. They return 0 or false if
- * the data does not fit or is invalid.
+ * Encodes the value and starts to write it, as disk_queue_write() does.
+ * `database` is NULL for a file of the whole node.
  */
-size_t store_put_state(unsigned char *buf, size_t size, const char *database,
-    const struct stored_state *stored);
-bool store_get_state(const void *bytes, size_t nbytes, const char *database,
-    struct stored_state *ret_stored);
-size_t store_put_history(unsigned char *buf, size_t size, const char *database,
-    const struct history *history);
-bool store_get_history(const void *bytes, size_t nbytes, const char *database,
-    struct history *ret_history);
-size_t store_put_watermark(unsigned char *buf, size_t size,
-    const char *database, const struct watermark *mark);
-bool store_get_watermark(const void *bytes, size_t nbytes, const char *database,
-    struct watermark *ret_mark);
-size_t store_put_fencings(
-    unsigned char *buf, size_t size, const struct fencings *fencings);
-bool store_get_fencings(
-    const void *bytes, size_t nbytes, struct fencings *ret_fencings);
-size_t store_put_roster(
-    unsigned char *buf, size_t size, const struct roster *roster);
-bool store_get_roster(
-    const void *bytes, size_t nbytes, struct roster *ret_roster);
-
-/*
- * These encode and decode which entries of a history were exported, and to
- * which metadatabase. store_get_exported() sets is_exported and exported_to in
- * the history.
- */
-size_t store_put_exported(unsigned char *buf, size_t size, const char *database,
-    const struct history *history);
-bool store_get_exported(const void *bytes, size_t nbytes, const char *database,
-    struct history *history);
-
-void store_record_file(const char *database, char ret_name[STORE_NAME_MAX]);
-void store_history_file(const char *database, char ret_name[STORE_NAME_MAX]);
-void store_watermark_file(const char *database, char ret_name[STORE_NAME_MAX]);
-void store_exported_file(const char *database, char ret_name[STORE_NAME_MAX]);
+bool store_queue(struct keeper *keeper, uint32_t tag, enum stored_id id,
+    const char *database, const void *value);
 
 /*
  * Waits until the file is synced. Needs no free disk space (own_files.h). If it
@@ -94,29 +52,12 @@ enum store_found {
 	STORE_BROKEN,
 };
 
-/*
- * Reads a whole file into buf. The caller checks the contents, and calls
- * store_set_aside() if they are invalid: that renames the file, sets *why and
- * returns STORE_BROKEN.
- */
 enum store_found store_read(const char *directory, const char *name,
     unsigned char buf[STORE_BYTES_MAX], size_t *ret_n, struct why *why);
-enum store_found store_set_aside(
-    const char *directory, const char *name, struct why *why);
 
-enum store_found store_read_state(const char *directory, const char *database,
-    struct stored_state *ret_stored, struct why *why);
-enum store_found store_read_history(const char *directory, const char *database,
-    struct history *ret_history, struct why *why);
-/*
- * Marks the exported entries in `history`, so call store_read_history() first.
- */
-enum store_found store_read_exported(const char *directory,
-    const char *database, struct history *history, struct why *why);
-enum store_found store_read_watermark(const char *directory,
-    const char *database, struct watermark *ret_mark, struct why *why);
-enum store_found store_read_fencings(
-    const char *directory, struct fencings *ret_fencings, struct why *why);
+/* Reads and decodes a file. The value is all zeros unless it was found. */
+enum store_found store_load(const char *directory, enum stored_id id,
+    const char *database, void *ret_value, struct why *why);
 
 /* Lists the databases that have a record file, at most max. */
 unsigned store_list(

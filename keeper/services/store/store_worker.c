@@ -22,7 +22,7 @@
 struct job {
 	uint32_t tag;
 	uint32_t nbytes;
-	char file[STORE_NAME_MAX];
+	char file[FILES_NAME_MAX];
 	unsigned char bytes[STORE_BYTES_MAX];
 };
 

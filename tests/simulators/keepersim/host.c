@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "lib/text.h"
+#include "protocol/files.h"
 #include "tests/simulators/keepersim/world.h"
 
 #define REGISTRATION "registered"
@@ -93,10 +94,11 @@ void
 host_leave_note(struct node *node, const struct monitor_note *note)
 {
 	unsigned char bytes[MONITOR_NOTE_BYTES_MAX];
-	char name[STORE_NAME_MAX];
+	char name[FILES_NAME_MAX];
 
-	snprintf(name, sizeof(name), MONITOR_NOTE_FILE, DATABASE);
-	put_file(node->run, name, bytes, monitor_note_put(bytes, note));
+	files_name(STORED_NOTE, DATABASE, name);
+	put_file(node->run, name, bytes,
+	    FILES_PUT(bytes, MONITOR_NOTE_BYTES_MAX, NULL, STORED_NOTE, note));
 }
 
 int
@@ -286,21 +288,11 @@ sim_store_worker_receive(
 }
 
 static const struct file *
-stored_file(const struct node *node,
-    void (*name_file)(const char *database, char ret_name[STORE_NAME_MAX]))
+stored_record(const struct node *node)
 {
-	char name[STORE_NAME_MAX];
+	char name[FILES_NAME_MAX];
 
-	name_file(DATABASE, name);
-	return get_file(node->disk, name);
-}
-
-static enum store_found
-found_if(bool is_sound)
-{
-	if (!is_sound)
-		judge_violation("a keeper cannot read its own file");
-	return STORE_FOUND;
+	return get_file(node->disk, files_name(STORED_RECORD, DATABASE, name));
 }
 
 unsigned
@@ -308,7 +300,7 @@ sim_store_list(const char *directory UNUSED, char ret_names[][WIRE_NAME_MAX],
     unsigned max UNUSED)
 {
 	TEXT_COPY(ret_names[0], DATABASE);
-	return stored_file(here, store_record_file) != NULL;
+	return stored_record(here) != NULL;
 }
 
 enum store_found
@@ -325,72 +317,33 @@ sim_store_read(const char *directory UNUSED, const char *name,
 }
 
 enum store_found
-sim_store_read_state(const char *directory UNUSED, const char *database,
-    struct stored_state *ret_stored, struct why *why UNUSED)
+sim_store_load(const char *directory UNUSED, enum stored_id id,
+    const char *database, void *ret_value, struct why *why UNUSED)
 {
-	const struct file *file = stored_file(here, store_record_file);
+	const struct field_format *format = &stored_files[id].format;
+	char name[FILES_NAME_MAX];
+	const struct file *file =
+	    get_file(here->disk, files_name(id, database, name));
 
-	return file == NULL ? STORE_NONE
-			    : found_if(store_get_state(file->bytes, file->size,
-				  database, ret_stored));
+	memset(ret_value, 0, format->size);
+	if (file == NULL)
+		return STORE_NONE;
+	if (!fields_decode_bytes(
+		format, file->bytes, file->size, database, ret_value))
+		judge_violation("a keeper cannot read its own file");
+	return STORE_FOUND;
 }
 
 uint64_t
 host_stored_term(const struct node *node)
 {
-	const struct file *file = stored_file(node, store_record_file);
+	const struct file *file = stored_record(node);
 	static struct stored_state stored;
 
-	return file != NULL && store_get_state(
-				   file->bytes, file->size, DATABASE, &stored)
+	return file != NULL && FILES_GET(file->bytes, file->size, DATABASE,
+				   STORED_RECORD, &stored)
 		   ? stored.record.term
 		   : 0;
-}
-
-enum store_found
-sim_store_read_history(const char *directory UNUSED, const char *database,
-    struct history *ret_history, struct why *why UNUSED)
-{
-	const struct file *file = stored_file(here, store_history_file);
-
-	memset(ret_history, 0, sizeof(*ret_history));
-	return file == NULL ? STORE_NONE
-			    : found_if(store_get_history(file->bytes,
-				  file->size, database, ret_history));
-}
-
-enum store_found
-sim_store_read_exported(const char *directory UNUSED, const char *database,
-    struct history *history, struct why *why UNUSED)
-{
-	const struct file *file = stored_file(here, store_exported_file);
-
-	return file == NULL ? STORE_NONE
-			    : found_if(store_get_exported(
-				  file->bytes, file->size, database, history));
-}
-
-enum store_found
-sim_store_read_watermark(const char *directory UNUSED, const char *database,
-    struct watermark *ret_mark, struct why *why UNUSED)
-{
-	const struct file *file = stored_file(here, store_watermark_file);
-
-	return file == NULL ? STORE_NONE
-			    : found_if(store_get_watermark(
-				  file->bytes, file->size, database, ret_mark));
-}
-
-enum store_found
-sim_store_read_fencings(const char *directory UNUSED,
-    struct fencings *ret_fencings, struct why *why UNUSED)
-{
-	const struct file *file = get_file(here->disk, STORE_FENCINGS_FILE);
-
-	memset(ret_fencings, 0, sizeof(*ret_fencings));
-	return file == NULL ? STORE_NONE
-			    : found_if(store_get_fencings(
-				  file->bytes, file->size, ret_fencings));
 }
 
 /* The watchdog, whose descriptor systemd keeps for the next keeper. */

@@ -208,7 +208,7 @@ struct resource {
 #define SCORE_NEVER (-1)
 
 struct file {
-	char name[STORE_NAME_MAX]; /* "": unused */
+	char name[FILES_NAME_MAX]; /* "": unused */
 	size_t size;
 	unsigned char bytes[STORE_BYTES_MAX];
 };

@@ -7,6 +7,7 @@
 #include "lib/fnv1a.h"
 #include "lib/text.h"
 #include "lib/wire.h"
+#include "protocol/files.h"
 #include "tests/unit/check.h"
 
 enum { OLD_SERVER = 1, NEW_SERVER, NEXT_SERVER };
@@ -109,7 +110,7 @@ static void
 a_full_list_fits_into_its_file_and_its_notice(void)
 {
 	static unsigned char bytes[UNTRIED_BYTES_MAX];
-	struct wire_out out = { bytes, sizeof(bytes) - 1, 0, true };
+	size_t n;
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX] = "";
 
 	memset(value, 'v', sizeof(value) - 1);
@@ -119,10 +120,10 @@ a_full_list_fits_into_its_file_and_its_notice(void)
 		list.changes[list.n - 1].is_undone = true;
 	}
 	CHECK_HAS(notice("", 0), "02, ...");
-	untried_put(&out, &list);
-	untried_get(&(struct wire_in){ bytes, out.n - 1, 0, true }, &list);
+	n = FILES_PUT(bytes, sizeof(bytes) - 1, NULL, STORED_UNTRIED, &list);
+	(void)FILES_GET(bytes, n - 1, NULL, STORED_UNTRIED, &list);
 	CHECK_EQ(list.n, 0);
-	untried_get(&(struct wire_in){ bytes, out.n, 0, true }, &list);
+	(void)FILES_GET(bytes, n, NULL, STORED_UNTRIED, &list);
 	CHECK_STR(list.changes[UNTRIED_MAX - 1].name, name);
 }
 

@@ -1244,11 +1244,9 @@ static ssize_t
 read_trial_notice(
     const char *directory, const char *name, char *buf, size_t size)
 {
-	struct wire_out out = { (unsigned char *)buf, size, 0, true };
-
 	(void)directory, (void)name;
-	fallback_put(&out, &(struct fallback){ .is_on_trial = true });
-	return (ssize_t)out.n;
+	return (ssize_t)FILES_PUT((unsigned char *)buf, size, NULL,
+	    STORED_FALLBACK, &(struct fallback){ .is_on_trial = true });
 }
 
 static void

@@ -11,6 +11,7 @@
 #include "keeper/services/store/store.h"
 #include "lib/why.h"
 #include "links/config.h"
+#include "protocol/files.h"
 #include "tests/unit/check.h"
 
 static struct access_facts facts, found;
@@ -58,9 +59,9 @@ what_was_written_is_read_again(void)
 	size_t n;
 
 	fill();
-	n = access_facts_put(buf, sizeof(buf), &facts);
+	n = FILES_PUT(buf, sizeof(buf), NULL, STORED_ACCESS, &facts);
 	CHECK_GT(n, 0);
-	CHECK(access_facts_get(buf, n, &found));
+	CHECK(FILES_GET(buf, n, NULL, STORED_ACCESS, &found));
 	CHECK(IS_MEM(&facts, &found, sizeof(facts)));
 }
 
@@ -88,7 +89,7 @@ the_largest_cluster_fits(void)
 		facts.cluster.nodes[i].naddresses = CONFIG_ADDRESSES_MAX;
 		memset(facts.cluster.nodes[i].name, 'n', CONFIG_NAME_MAX - 1);
 	}
-	CHECK_GT(access_facts_put(buf, sizeof(buf), &facts), 0);
+	CHECK_GT(FILES_PUT(buf, sizeof(buf), NULL, STORED_ACCESS, &facts), 0);
 }
 
 static void
@@ -97,11 +98,11 @@ a_damaged_or_cut_file_is_refused(void)
 	size_t n;
 
 	fill();
-	n = access_facts_put(buf, sizeof(buf), &facts);
+	n = FILES_PUT(buf, sizeof(buf), NULL, STORED_ACCESS, &facts);
 	for (size_t cut = 0; cut < n; cut++)
-		CHECK(!access_facts_get(buf, cut, &found));
+		CHECK(!FILES_GET(buf, cut, NULL, STORED_ACCESS, &found));
 	buf[n / 2] ^= 1;
-	CHECK(!access_facts_get(buf, n, &found));
+	CHECK(!FILES_GET(buf, n, NULL, STORED_ACCESS, &found));
 }
 
 static void
@@ -113,11 +114,11 @@ a_damaged_file_is_set_aside(void)
 
 	CHECK(mkdtemp(directory) != NULL);
 	fill();
-	n = access_facts_put(buf, sizeof(buf), &facts);
-	CHECK(store_write(directory, ACCESS_FACTS_FILE, buf, n, &why));
+	n = FILES_PUT(buf, sizeof(buf), NULL, STORED_ACCESS, &facts);
+	CHECK(store_write(directory, STATE_FILE_ACCESS, buf, n, &why));
 	access_facts_load(directory, &found);
 	CHECK(IS_MEM(&facts, &found, sizeof(facts)));
-	CHECK(store_write(directory, ACCESS_FACTS_FILE, buf, n - 1, &why));
+	CHECK(store_write(directory, STATE_FILE_ACCESS, buf, n - 1, &why));
 	access_facts_load(directory, &found);
 	CHECK_EQ(found.n, 0);
 	snprintf(path, sizeof(path), "%s/local-access.broken", directory);
@@ -139,8 +140,9 @@ the_other_region_of_an_older_file_is_kept(void)
 	    (struct config_node){ .id = REGION_NODE,
 		    .naddresses = 1,
 		    .addresses = { { AF_INET, { 10, 9, 0, 1 } } } };
-	CHECK(access_facts_get(
-	    buf, access_facts_put(buf, sizeof(buf), &facts), &found));
+	CHECK(FILES_GET(buf,
+	    FILES_PUT(buf, sizeof(buf), NULL, STORED_ACCESS, &facts), NULL,
+	    STORED_ACCESS, &found));
 	CHECK(IS_EQ(found.cluster.nnodes, 2) && IS_EQ(regions->mark, 0) &&
 	      IS_EQ(regions->n, 2));
 	CHECK(IS_EQ(regions->addresses[0].bytes[1], 0) &&

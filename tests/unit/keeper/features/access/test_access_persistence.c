@@ -14,6 +14,7 @@
 #include "keeper/services/store/store.h"
 #include "lib/run.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 
@@ -123,8 +124,9 @@ the_stored_rules_are_set(void)
 		check_skip("needs a network namespace");
 	scratch = scratch_make();
 	CHECK(access_boot_set(scratch.root, &why) && !has_table());
-	CHECK(store_write(scratch.root, ACCESS_FACTS_FILE, stored,
-	    access_facts_put(stored, sizeof(stored), &facts), &why));
+	CHECK(store_write(scratch.root, STATE_FILE_ACCESS, stored,
+	    FILES_PUT(stored, sizeof(stored), NULL, STORED_ACCESS, &facts),
+	    &why));
 	CHECK(access_boot_set(scratch.root, &why) && has_table());
 	scratch_drop(&scratch);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/nodes/identity.h"
 
+#include "protocol/files.h"
 #include "protocol/messages.h"
 #include "protocol/remote_command.h"
 #include "tests/unit/check.h"
@@ -45,12 +46,13 @@ static void
 write_watermark(const char *database, uint32_t cluster)
 {
 	const struct watermark mark = { .incarnation = 5, .cluster = cluster };
-	char file[STORE_NAME_MAX];
+	char file[FILES_NAME_MAX];
 	unsigned char buf[256];
 
-	store_watermark_file(database, file);
+	files_name(STORED_WATERMARK, database, file);
 	CHECK(store_write(scratch.datadir, file, buf,
-	    store_put_watermark(buf, sizeof(buf), database, &mark), NULL));
+	    FILES_PUT(buf, sizeof(buf), database, STORED_WATERMARK, &mark),
+	    NULL));
 }
 
 static void
@@ -87,7 +89,7 @@ a_damaged_roster_costs_no_record(void)
 {
 	scratch = scratch_make();
 	scratch_file(&scratch, "db.record", "x");
-	scratch_file(&scratch, STORE_ROSTER_FILE, "x");
+	scratch_file(&scratch, STATE_FILE_ROSTER, "x");
 	CHECK(IS_NE(start_as(2), 0) && !has_ended &&
 	      scratch_has(&scratch, "db.record"));
 	scratch_drop(&scratch);

@@ -6,6 +6,7 @@
 
 #include "keeper/services/store/history.h"
 #include "keeper/services/store/store.h"
+#include "protocol/files.h"
 #include "tests/unit/check.h"
 
 #define DATA 77
@@ -294,18 +295,19 @@ the_file_keeps_every_field_and_rejects_damage(void)
 	const struct watermark written = { DATA, 2, "n1", { FORK }, true, 99,
 		{ { 10 }, { 20 }, true }, 7 };
 	static unsigned char buf[STORE_BYTES_MAX];
-	size_t n = store_put_watermark(buf, sizeof(buf), "db", &written);
+	size_t n =
+	    FILES_PUT(buf, sizeof(buf), "db", STORED_WATERMARK, &written);
 	struct watermark got;
 
-	CHECK(store_get_watermark(buf, n, "db", &got));
+	CHECK(FILES_GET(buf, n, "db", STORED_WATERMARK, &got));
 	CHECK(IS_EQ(got.incarnation, DATA) && IS_EQ(got.term, 2) &&
 	      got.wrote_alone);
 	CHECK(IS_STR(got.primary, "n1") && IS_EQ(got.lsn.bytes, FORK));
 	CHECK(IS_EQ(got.lost.from.bytes, 10) && IS_EQ(got.lost.to.bytes, 20) &&
 	      got.lost.was_allowed);
 	CHECK(IS_EQ(got.other_loss_id, 99) && IS_EQ(got.cluster, 7));
-	CHECK(!store_get_watermark(buf, n, "other", &got));
-	CHECK(!store_get_watermark(buf, n - 1, "db", &got));
+	CHECK(!FILES_GET(buf, n, "other", STORED_WATERMARK, &got));
+	CHECK(!FILES_GET(buf, n - 1, "db", STORED_WATERMARK, &got));
 }
 
 static void

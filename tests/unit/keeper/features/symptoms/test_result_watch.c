@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/symptoms/result_watch.h"
 
+#include "protocol/files.h"
 #include "tests/unit/check.h"
 #include "tests/unit/lone_keeper.h"
 
@@ -14,8 +15,8 @@ read_note(const char *directory, const char *name, char *buf, size_t size)
 {
 	(void)directory, (void)name, (void)size;
 	nreads++;
-	return (ssize_t)monitor_note_put((unsigned char *)buf,
-	    &(struct monitor_note){ .obstacle = "no room" });
+	return (ssize_t)FILES_PUT((unsigned char *)buf, MONITOR_NOTE_BYTES_MAX,
+	    NULL, STORED_NOTE, &(struct monitor_note){ .obstacle = "no room" });
 }
 
 /* This node is the standby.  Returns the obstacle in its report. */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "keeper/features/history/cause_watch.h"
+#include "protocol/files.h"
 #include "tests/unit/check.h"
 
 static const struct ending serving = { ENDING_NONE, 4 };
@@ -115,13 +116,17 @@ only_the_absence_after_the_own_term_is_explained_and_only_once(void)
 static void
 a_damaged_file_has_no_ending(void)
 {
-	unsigned char buf[CAUSE_WATCH_BYTES_MAX];
-	size_t n = cause_watch_put(buf, (struct ending){ ENDING_HUNG, 8 });
+	unsigned char buf[32];
+	struct ending ending = { ENDING_HUNG, 8 };
+	size_t n = FILES_PUT(buf, sizeof(buf), NULL, STORED_ENDING, &ending);
 
-	CHECK_EQ(cause_watch_get(buf, n).term, 8);
-	CHECK_EQ(cause_watch_get(buf, n - 1).kind, ENDING_UNKNOWN);
+	CHECK(FILES_GET(buf, n, NULL, STORED_ENDING, &ending) &&
+	      IS_EQ(ending.term, 8));
+	CHECK(!FILES_GET(buf, n - 1, NULL, STORED_ENDING, &ending));
+	CHECK_EQ(ending.kind, ENDING_UNKNOWN);
 	buf[0] = ENDING_KINDS;
-	CHECK_EQ(cause_watch_get(buf, n).kind, ENDING_UNKNOWN);
+	CHECK(!FILES_GET(buf, n, NULL, STORED_ENDING, &ending));
+	CHECK_EQ(ending.kind, ENDING_UNKNOWN);
 }
 
 CHECK_CASES(the_first_trouble_of_a_primary_counts_until_it_serves_again,

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "keeper/services/store/store.h"
+#include "protocol/files.h"
 #include "protocol/messages.h"
 #include "tests/unit/check.h"
 
@@ -92,11 +93,11 @@ the_longest_fits_into_its_packet_and_all_into_the_file(void)
 		entry.when_s = i;
 		CHECK(fencings_add(&list, &entry));
 	}
-	n = store_put_fencings(buf, sizeof(buf), &list);
-	CHECK(IS_GT(n, 0) && store_get_fencings(buf, n, &again));
+	n = FILES_PUT(buf, sizeof(buf), NULL, STORED_FENCINGS, &list);
+	CHECK(IS_GT(n, 0) && FILES_GET(buf, n, NULL, STORED_FENCINGS, &again));
 	CHECK(IS_MEM(&list, &again, sizeof(list)));
 	buf[n / 2] ^= 1;
-	CHECK(!store_get_fencings(buf, n, &again));
+	CHECK(!FILES_GET(buf, n, NULL, STORED_FENCINGS, &again));
 }
 
 static void

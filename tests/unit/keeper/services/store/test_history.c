@@ -9,6 +9,7 @@
 #include "keeper/services/database/database_send.h"
 #include "keeper/services/store/store.h"
 #include "lib/wire.h"
+#include "protocol/files.h"
 #include "protocol/messages.h"
 #include "tests/unit/check.h"
 
@@ -94,13 +95,13 @@ the_details_are_stored_only_if_the_causes_do_not_imply_them(void)
 	memset(entry.cause, 'c', sizeof(entry.cause) - 1);
 	for (entry.term = 1; entry.term <= HISTORY_MAX; entry.term++)
 		CHECK(history_add(&history, &entry));
-	plain = store_put_history(buf, sizeof(buf), "db", &history);
+	plain = FILES_PUT(buf, sizeof(buf), "db", STORED_HISTORY, &history);
 	for (unsigned i = 1; i < HISTORY_MAX; i++)
 		strcpy(history.entries[i].details.passed_over.node, entry.to);
 	history.entries[2].details.risks = HISTORY_RAN_ALONE;
-	n = store_put_history(buf, sizeof(buf), "db", &history);
+	n = FILES_PUT(buf, sizeof(buf), "db", STORED_HISTORY, &history);
 	CHECK_GT(n, plain);
-	CHECK(store_get_history(buf, n, "db", &read));
+	CHECK(FILES_GET(buf, n, "db", STORED_HISTORY, &read));
 	CHECK_STR(read.entries[0].details.passed_over.node, "");
 	CHECK_STR(read.entries[1].details.passed_over.node, entry.to);
 	CHECK_EQ(read.entries[2].details.risks, HISTORY_RAN_ALONE);

@@ -8,9 +8,11 @@
 #include <unistd.h>
 
 #include "keeper/services/store/store_worker.h"
+#include "protocol/files.h"
 #include "tests/unit/check.h"
 
 static char directory[64];
+static struct history_marks marks;
 
 static void
 begin(void)
@@ -58,7 +60,7 @@ write_sample(const char *file)
 {
 	static unsigned char buf[STORE_BYTES_MAX];
 	struct stored_state ledger = sample();
-	size_t n = store_put_state(buf, sizeof(buf), "db", &ledger);
+	size_t n = FILES_PUT(buf, sizeof(buf), "db", STORED_RECORD, &ledger);
 
 	return IS_GT(n, 0) && store_write(directory, file, buf, n, NULL);
 }
@@ -70,9 +72,11 @@ a_ledger_is_read_as_it_was_written(void)
 	struct why why;
 
 	begin();
-	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_NONE);
+	CHECK_EQ(store_load(directory, STORED_RECORD, "db", &read, &why),
+	    STORE_NONE);
 	CHECK(write_sample("db.record"));
-	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_FOUND);
+	CHECK_EQ(store_load(directory, STORED_RECORD, "db", &read, &why),
+	    STORE_FOUND);
 	CHECK(IS_EQ(read.promise, 5) && read.counts);
 	CHECK(record_equal(&read.record, &written.record));
 	end();
@@ -92,10 +96,12 @@ a_damaged_file_is_put_aside_and_reported(void)
 	file = fopen(path, "r+");
 	CHECK(file != NULL && IS_EQ(fseek(file, 90, SEEK_SET), 0));
 	CHECK(IS_EQ(fputc('x', file), 'x') && IS_EQ(fclose(file), 0));
-	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_BROKEN);
+	CHECK_EQ(store_load(directory, STORED_RECORD, "db", &read, &why),
+	    STORE_BROKEN);
 	CHECK_HAS(why.text, "db.record is damaged");
-	CHECK_EQ(read.promise, 42);
-	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_NONE);
+	CHECK_EQ(read.promise, 0);
+	CHECK_EQ(store_load(directory, STORED_RECORD, "db", &read, &why),
+	    STORE_NONE);
 	end();
 }
 
@@ -106,14 +112,14 @@ electors_are_stored_in_a_file_of_another_kind(void)
 	static unsigned char buf[STORE_BYTES_MAX];
 	struct stored_state written = sample(), read;
 	struct wire_packet plain, named;
-	size_t n = store_put_state(buf, sizeof(buf), "db", &written);
+	size_t n = FILES_PUT(buf, sizeof(buf), "db", STORED_RECORD, &written);
 
 	CHECK_EQ(wire_open(buf, n, &plain), WIRE_GOOD);
 	written.record.electors = (struct electors){ 3, false, { 1, 2, 3 } };
-	n = store_put_state(buf, sizeof(buf), "db", &written);
+	n = FILES_PUT(buf, sizeof(buf), "db", STORED_RECORD, &written);
 	CHECK_EQ(wire_open(buf, n, &named), WIRE_GOOD);
 	CHECK_NE(named.kind, plain.kind);
-	CHECK(store_get_state(buf, n, "db", &read));
+	CHECK(FILES_GET(buf, n, "db", STORED_RECORD, &read));
 	CHECK(record_equal(&written.record, &read.record));
 }
 
@@ -125,8 +131,8 @@ another_databases_file_is_no_ledger_of_this_one(void)
 
 	begin();
 	CHECK(write_sample("other.record"));
-	CHECK_EQ(
-	    store_read_state(directory, "other", &read, &why), STORE_BROKEN);
+	CHECK_EQ(store_load(directory, STORED_RECORD, "other", &read, &why),
+	    STORE_BROKEN);
 	snprintf(
 	    why.text, sizeof(why.text), "%s/other.record.broken", directory);
 	CHECK_EQ(unlink(why.text), 0);
@@ -143,7 +149,8 @@ a_write_that_fails_leaves_the_file_before_it(void)
 	CHECK(write_sample("db.record"));
 	CHECK(!store_write("/nonexistent/x", "db.record", "x", 1, &why));
 	CHECK_HAS(why.text, "/nonexistent/x");
-	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_FOUND);
+	CHECK_EQ(store_load(directory, STORED_RECORD, "db", &read, &why),
+	    STORE_FOUND);
 	end();
 }
 
@@ -183,8 +190,8 @@ a_history_keeps_the_newest_by_term(void)
 	CHECK_EQ(history.n, HISTORY_MAX);
 	for (unsigned i = 0; i < HISTORY_MAX; i++)
 		CHECK_EQ(history.entries[i].term, i + 19);
-	n = store_put_history(buf, sizeof(buf), "db", &history);
-	CHECK(IS_GT(n, 0) && store_get_history(buf, n, "db", &read));
+	n = FILES_PUT(buf, sizeof(buf), "db", STORED_HISTORY, &history);
+	CHECK(IS_GT(n, 0) && FILES_GET(buf, n, "db", STORED_HISTORY, &read));
 	CHECK(IS_MEM(&history, &read, sizeof(read)));
 }
 
@@ -211,17 +218,19 @@ what_was_exported_is_remembered(void)
 	CHECK(history_mark(&history, 3, 103));
 	/* Of another life of the database, and none at all. */
 	CHECK(!history_mark(&history, 2, 103) && !history_mark(&history, 9, 1));
-	n = store_put_exported(buf, sizeof(buf), "db", &history);
+	history_get_marks(&history, &marks);
+	n = FILES_PUT(buf, sizeof(buf), "db", STORED_EXPORTED, &marks);
 	CHECK(IS_GT(n, 0) && store_write(directory, "db.told", buf, n, &why));
-	CHECK_EQ(
-	    store_read_exported(directory, "db", &read, &why), STORE_FOUND);
+	CHECK_EQ(store_load(directory, STORED_EXPORTED, "db", &marks, &why),
+	    STORE_FOUND);
+	history_set_marks(&read, &marks);
 	CHECK(IS_EQ(history_count_unexported(&read), 1) &&
 	      !read.entries[1].is_exported);
 	CHECK(!history_export_to(&read, "host=a"));
 	CHECK(history_export_to(&read, "host=b"));
 	CHECK_EQ(history_count_unexported(&read), 3);
-	CHECK(!store_get_exported(buf, n - 1, "db", &read));
-	CHECK(!store_get_exported(buf, n, "other", &read));
+	CHECK(!FILES_GET(buf, n - 1, "db", STORED_EXPORTED, &marks));
+	CHECK(!FILES_GET(buf, n, "other", STORED_EXPORTED, &marks));
 	end();
 }
 
@@ -235,14 +244,15 @@ a_damaged_file_of_marks_marks_nothing(void)
 	begin();
 	memset(&history, 0, sizeof(history));
 	CHECK(history_add(&history, &entry));
-	CHECK_EQ(
-	    store_read_exported(directory, "db", &history, &why), STORE_NONE);
+	CHECK_EQ(store_load(directory, STORED_EXPORTED, "db", &marks, &why),
+	    STORE_NONE);
 	CHECK(store_write(directory, "db.told", "x", 1, &why));
-	CHECK_EQ(
-	    store_read_exported(directory, "db", &history, &why), STORE_BROKEN);
+	CHECK_EQ(store_load(directory, STORED_EXPORTED, "db", &marks, &why),
+	    STORE_BROKEN);
+	history_set_marks(&history, &marks);
 	CHECK_EQ(history_count_unexported(&history), 1);
-	CHECK_EQ(
-	    store_read_exported(directory, "db", &history, &why), STORE_NONE);
+	CHECK_EQ(store_load(directory, STORED_EXPORTED, "db", &marks, &why),
+	    STORE_NONE);
 	end();
 }
 
@@ -273,7 +283,7 @@ a_scribe_writes_in_order_and_answers_each(void)
 		size_t n;
 
 		ledger.promise = i;
-		n = store_put_state(buf, sizeof(buf), "db", &ledger);
+		n = FILES_PUT(buf, sizeof(buf), "db", STORED_RECORD, &ledger);
 		CHECK(
 		    store_worker_write(&store_worker, i, "db.record", buf, n));
 	}
@@ -281,7 +291,8 @@ a_scribe_writes_in_order_and_answers_each(void)
 		CHECK(await_answer(&store_worker, &answer) &&
 		      IS_EQ(answer.tag, i) && answer.ok);
 	CHECK_EQ(store_worker_receive(&store_worker, &answer), WORKER_NOTHING);
-	CHECK_EQ(store_read_state(directory, "db", &read, &why), STORE_FOUND);
+	CHECK_EQ(store_load(directory, STORED_RECORD, "db", &read, &why),
+	    STORE_FOUND);
 	CHECK_EQ(read.promise, 8);
 	CHECK(store_worker_write(&store_worker, 9, "no/such.record", buf, 1));
 	CHECK(await_answer(&store_worker, &answer) && IS_EQ(answer.tag, 9) &&
