@@ -19,10 +19,11 @@
 #include "lib/run.h"
 #include "lib/text.h"
 #include "ocf/xpath.h"
+#include "protocol/files.h"
 
 #define CONTROL_MAX 16384
 #define VALUE_MAX   128
-#define PROOF       "gaussha-proof"
+#define PROOF       STORAGE_FILE_PROOF
 
 bool
 backup_place_set_instance(struct backup_place *place, const char *instance)

@@ -15,6 +15,7 @@
 
 #include "gauss/lsn.h"
 #include "protocol/backup_state.h"
+#include "protocol/files.h"
 
 struct instance;
 struct why;
@@ -187,7 +188,7 @@ enum backup_lock {
 	BACKUP_LOCK_PROVE, /* one trial restore runs at a time */
 };
 
-#define BACKUP_LOCK_FILE ".gaussha-lock"
+#define BACKUP_LOCK_FILE STORAGE_FILE_LOCK
 
 /*
  * Takes a lock without waiting. Returns a descriptor that holds the lock until

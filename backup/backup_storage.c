@@ -27,13 +27,14 @@
 #include "lib/text.h"
 #include "lib/tree.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 #include "protocol/storage_claim.h"
 
 /*
  * A backup's directory is renamed to this prefix and its id before it is
  * deleted. gs_probackup ignores hidden directories.
  */
-#define DISCARDED  ".gaussha-deleted-"
+#define DISCARDED  STORAGE_PREFIX_DELETED
 #define PATH_SIZE  (BACKUP_PATH_MAX + NAME_MAX + 2)
 #define PROGRAM_MS 60000
 #define WAL_DIGITS (WAL_ARCHIVE_NAME_MAX - 1)

@@ -8,12 +8,13 @@
 #ifndef FENCING_FENCED_MARKER_H
 #define FENCING_FENCED_MARKER_H
 
+#include "protocol/files.h"
 #include <stdbool.h>
 
 struct why;
 
 #define FENCED_MARKER_DIRECTORY "/run/gaussha"
-#define FENCED_MARKER_PATH      FENCED_MARKER_DIRECTORY "/fenced"
+#define FENCED_MARKER_PATH      FENCED_MARKER_DIRECTORY "/" RUN_FILE_FENCED
 
 /*
  * Creates the marker file, with the reason for the fencing as its content, and

@@ -10,6 +10,7 @@
 #include "gauss/files/small_file.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
 /*
  * How long a directory must be missing before the primary hands over. A
@@ -146,7 +147,8 @@ static bool
 name_file(const char *resource, char ret_name[NAME_MAX])
 {
 	return strchr(resource, '/') == NULL &&
-	       snprintf(ret_name, NAME_MAX, "%s.defect", resource) < NAME_MAX;
+	       snprintf(ret_name, NAME_MAX, "%s." RUN_SUFFIX_DEFECT, resource) <
+		   NAME_MAX;
 }
 
 void

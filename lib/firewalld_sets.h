@@ -13,6 +13,7 @@
 #define LIB_FIREWALLD_SETS_H
 
 #include "lib/own_files.h"
+#include "protocol/files.h"
 
 #define FIREWALLD_SET_IPV4 "gaussha-nodes"
 #define FIREWALLD_SET_IPV6 "gaussha-nodes6"
@@ -26,6 +27,6 @@
 #define FIREWALLD_SERVICE "high-availability"
 #define FIREWALLD_SERVICE_RULE(set)                                            \
 	"rule source ipset=" set " service name=" FIREWALLD_SERVICE " accept"
-#define FIREWALLD_ORDER_FILE OWN_DIRECTORY_STATE "/restrict-pcsd"
+#define FIREWALLD_ORDER_FILE OWN_DIRECTORY_STATE "/" STATE_FILE_RESTRICT_PCSD
 
 #endif

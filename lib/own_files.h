@@ -14,12 +14,6 @@
 
 #define OWN_DIRECTORY_RUN   "/run/gaussha" /* emptied by a reboot */
 #define OWN_DIRECTORY_STATE "/var/lib/gaussha"
-/*
- * If a file of this name is in OWN_DIRECTORY_STATE when the keeper starts, the
- * keeper sets aside its stored state, such as the record of which node was the
- * primary, and begins without it.
- */
-#define OWN_FILE_VOID "void"
 
 /* Creates the directory if it is missing. Returns 0 or -errno. */
 int own_directory_make(const char *path);

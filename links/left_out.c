@@ -9,14 +9,14 @@
 #include "gauss/files/small_file.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
-#define NAME     "left-out"
 #define TEXT_MAX 64
 
 void
 left_out_prepare(const char *directory)
 {
-	own_file_reserve(directory, NAME);
+	own_file_reserve(directory, STATE_FILE_LEFT_OUT);
 }
 
 bool
@@ -24,7 +24,8 @@ left_out_exists(const char *directory)
 {
 	char text[TEXT_MAX];
 
-	return small_file_read(directory, NAME, text, sizeof(text)) > 0;
+	return small_file_read(
+		   directory, STATE_FILE_LEFT_OUT, text, sizeof(text)) > 0;
 }
 
 uint32_t
@@ -34,7 +35,8 @@ left_out_load(const char *directory, uint64_t cluster)
 	uint64_t whose;
 	uint32_t by;
 
-	if (small_file_read(directory, NAME, text, sizeof(text)) <= 0 ||
+	if (small_file_read(
+		directory, STATE_FILE_LEFT_OUT, text, sizeof(text)) <= 0 ||
 	    sscanf(text, "%" SCNu32 " %" SCNx64, &by, &whose) != 2 ||
 	    whose != cluster)
 		return 0;
@@ -48,11 +50,12 @@ left_out_save(
 	char text[TEXT_MAX];
 	int n = snprintf(
 	    text, sizeof(text), "%" PRIu32 " %016" PRIx64 "\n", by, cluster);
-	int error = by != 0 ? own_file_replace(directory, NAME, text, (size_t)n)
-			    : small_file_remove(directory, NAME);
+	int error = by != 0 ? own_file_replace(directory, STATE_FILE_LEFT_OUT,
+				  text, (size_t)n)
+			    : small_file_remove(directory, STATE_FILE_LEFT_OUT);
 
 	if (error == 0 || error == -ENOENT)
 		return true;
-	return why_fail(why, "%s/%s cannot be written: %s", directory, NAME,
-	    strerror(-error));
+	return why_fail(why, "%s/%s cannot be written: %s", directory,
+	    STATE_FILE_LEFT_OUT, strerror(-error));
 }

@@ -18,6 +18,7 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 #include "ocf/param.h"
+#include "protocol/files.h"
 
 #define TEXT_MAX 64
 
@@ -52,7 +53,8 @@ static bool
 name_file(const char *resource, char ret_path[PATH_MAX])
 {
 	return strchr(resource, '/') == NULL &&
-	       snprintf(ret_path, PATH_MAX, OWN_DIRECTORY_RUN "/%s.degraded",
+	       snprintf(ret_path, PATH_MAX,
+		   OWN_DIRECTORY_RUN "/%s." RUN_SUFFIX_DEGRADED,
 		   resource) < PATH_MAX;
 }
 

@@ -13,6 +13,7 @@
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/properties.h"
 
 #define AGAIN_MS   100
 #define OPTION_MAX 600 /* "--update=" and a value */
@@ -407,7 +408,8 @@ pacemaker_get_everywhere(const char *name,
 void
 pacemaker_score_attribute(const char *resource, char ret_name[ATTRIBUTE_MAX])
 {
-	snprintf(ret_name, ATTRIBUTE_MAX, "master-%s", resource);
+	snprintf(
+	    ret_name, ATTRIBUTE_MAX, ATTRIBUTE_PREFIX_SCORE "%s", resource);
 }
 
 /*
@@ -418,14 +420,15 @@ void
 pacemaker_change_prefix(
     const char *resource, const char *node, char ret_prefix[ATTRIBUTE_MAX])
 {
-	snprintf(ret_prefix, ATTRIBUTE_MAX, "%s-change-%08x-", resource,
-	    fnv1a(node));
+	snprintf(ret_prefix, ATTRIBUTE_MAX,
+	    "%s-" ATTRIBUTE_SUFFIX_CHANGE "%08x-", resource, fnv1a(node));
 }
 
 void
 pacemaker_failed_attribute(const char *resource, char ret_name[ATTRIBUTE_MAX])
 {
-	snprintf(ret_name, ATTRIBUTE_MAX, "%.200s-failed", resource);
+	snprintf(ret_name, ATTRIBUTE_MAX, "%.200s-" ATTRIBUTE_SUFFIX_FAILED,
+	    resource);
 }
 
 bool

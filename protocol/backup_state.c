@@ -8,6 +8,7 @@
 
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/properties.h"
 
 #define DIGITS  "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -39,10 +40,12 @@ backup_property_name(enum backup_property property, const char *database,
 
 	if (property == BACKUP_PROPERTY_STORAGE)
 		snprintf(ret_name, BACKUP_TEXT_MAX,
-		    "gaussha-backup-storage-%.64s-%.128s", database, node);
+		    PROPERTY_PREFIX_BACKUP "storage-%.64s-%.128s", database,
+		    node);
 	else
-		snprintf(ret_name, BACKUP_TEXT_MAX, "gaussha-backup-%s-%.64s",
-		    kinds[property], database);
+		snprintf(ret_name, BACKUP_TEXT_MAX,
+		    PROPERTY_PREFIX_BACKUP "%s-%.64s", kinds[property],
+		    database);
 	return ret_name;
 }
 

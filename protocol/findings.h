@@ -13,6 +13,7 @@
 
 #include "lib/why.h"
 #include "protocol/finding_ids.h"
+#include "protocol/properties.h"
 
 enum severity {
 	SEVERITY_OK,
@@ -126,7 +127,7 @@ const struct finding *findings_find(
  * A finding counts as accepted by the administrator while a cluster property is
  * set whose name is this prefix followed by the finding's id.
  */
-#define FINDING_ACCEPTED_PREFIX "gaussha-accepted-"
+#define FINDING_ACCEPTED_PREFIX PROPERTY_PREFIX_ACCEPTED
 
 /*
  * Sets is_accepted in each warning and note whose cluster property

@@ -14,13 +14,12 @@
 
 #include "gauss/files/small_file.h"
 #include "lib/own_files.h"
-
-#define FILE_NAME "keeper.socket"
+#include "protocol/files.h"
 
 bool
 keeper_socket_read_second(char name[KEEPER_SOCKET_NAME_MAX])
 {
-	return small_file_read(OWN_DIRECTORY_RUN, FILE_NAME, name,
+	return small_file_read(OWN_DIRECTORY_RUN, RUN_FILE_SOCKET, name,
 		   KEEPER_SOCKET_NAME_MAX) > 0;
 }
 
@@ -45,14 +44,14 @@ keeper_socket_write_second(const char *name)
 	int error = own_directory_make(OWN_DIRECTORY_RUN);
 
 	return error != 0 ? error
-			  : small_file_write_like(OWN_DIRECTORY_RUN, FILE_NAME,
-				name, strlen(name), &like);
+			  : small_file_write_like(OWN_DIRECTORY_RUN,
+				RUN_FILE_SOCKET, name, strlen(name), &like);
 }
 
 void
 keeper_socket_remove_second(void)
 {
-	(void)small_file_remove(OWN_DIRECTORY_RUN, FILE_NAME);
+	(void)small_file_remove(OWN_DIRECTORY_RUN, RUN_FILE_SOCKET);
 }
 
 #define TIMEOUT_S 5

@@ -12,6 +12,7 @@
 #include "lib/log.h"
 #include "lib/own_files.h"
 #include "lib/wire.h"
+#include "protocol/files.h"
 #include "protocol/request.h"
 
 #define FILE_NAME_MAX (WIRE_NAME_MAX + 16)
@@ -39,7 +40,7 @@ registry_init(const char *into)
 static void
 name_of(const char *database, char name[FILE_NAME_MAX])
 {
-	snprintf(name, FILE_NAME_MAX, "%s.registered", database);
+	snprintf(name, FILE_NAME_MAX, "%s." RUN_SUFFIX_REGISTERED, database);
 }
 
 static void

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "protocol/repairer_file.h"
 
+#include "protocol/files.h"
 #include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
@@ -55,8 +56,8 @@ repairer_file_wake(const char *directory, const char *resource)
 	char path[PATH_MAX];
 	int fd;
 
-	snprintf(
-	    path, sizeof(path), "%s/%s." REPAIRER_FILE, directory, resource);
+	snprintf(path, sizeof(path), "%s/%s." RUN_SUFFIX_REPAIRER, directory,
+	    resource);
 	fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
 	if (fd < 0)
 		return;

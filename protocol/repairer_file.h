@@ -17,7 +17,6 @@
 
 #include "lib/moment.h"
 
-#define REPAIRER_FILE "repairer"
 /*
  * The signal that ends the repairer's sleep in repairer_run(). Processes ignore
  * it by default, so it harms no other process.

@@ -17,15 +17,16 @@
 #ifndef PROTOCOL_STORAGE_CLAIM_H
 #define PROTOCOL_STORAGE_CLAIM_H
 
+#include "protocol/files.h"
 #include <stdbool.h>
 #include <stdint.h>
 
 struct why;
 
-#define STORAGE_CLAIM_FILE ".gaussha-owner"
+#define STORAGE_CLAIM_FILE STORAGE_FILE_OWNER
 /* A permit's file in OWN_DIRECTORY_RUN is named by the database and this
  * suffix. */
-#define STORAGE_PERMIT_SUFFIX ".permit"
+#define STORAGE_PERMIT_SUFFIX "." RUN_SUFFIX_PERMIT
 /*
  * The beginning of the archive_command that gaussha backup setup writes. The
  * database's system identifier follows.

@@ -9,9 +9,9 @@
 #include "gauss/files/small_file.h"
 #include "lib/own_files.h"
 #include "lib/sock_diag.h"
+#include "protocol/files.h"
 
-#define FILE_PREFIX   "connections-"
-#define FILE_NAME_MAX (sizeof(FILE_PREFIX) + IP_TEXT_MAX)
+#define FILE_NAME_MAX (sizeof(RUN_PREFIX_CONNECTIONS) + IP_TEXT_MAX)
 
 void
 tcp_list_init(struct tcp_list *list, const struct ip *address)
@@ -264,7 +264,8 @@ file_name(const struct ip *address, char name[FILE_NAME_MAX])
 {
 	char text[IP_TEXT_MAX];
 
-	snprintf(name, FILE_NAME_MAX, FILE_PREFIX "%s", ip_text(address, text));
+	snprintf(name, FILE_NAME_MAX, RUN_PREFIX_CONNECTIONS "%s",
+	    ip_text(address, text));
 	return name;
 }
 

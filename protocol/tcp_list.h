@@ -18,10 +18,6 @@
 
 struct tcp_connection;
 
-/* The vip agent's lock file in OWN_DIRECTORY_RUN is named by this prefix and
- * the address. The keeper recognizes a virtual IP by that file. */
-#define TCP_LIST_LOCK_PREFIX "vip-"
-
 #define TCP_LIST_KIND 42
 #define TCP_LIST_MAX  20000
 /*

@@ -17,6 +17,7 @@
 #include "gauss/programs/server_environment.h"
 #include "lib/account.h"
 #include "lib/log.h"
+#include "protocol/files.h"
 #include "protocol/params.h"
 
 /* Where the server's environment is stored. The directory survives a reboot. */
@@ -26,7 +27,8 @@ static bool
 name_file(const char *resource, char *ret_name, size_t size)
 {
 	return strchr(resource, '/') == NULL &&
-	       snprintf(ret_name, size, "%s.environment", resource) < (int)size;
+	       snprintf(ret_name, size, "%s." STATE_SUFFIX_ENVIRONMENT,
+		   resource) < (int)size;
 }
 
 /*

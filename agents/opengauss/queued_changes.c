@@ -12,6 +12,7 @@
 #include "lib/run_file.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+#include "protocol/properties.h"
 #include "protocol/remote_command.h"
 
 /*
@@ -56,7 +57,7 @@ prepare_run(const char *resource, struct moment deadline, struct run *ret_run)
 
 	if (small_file_read_head(
 		"/var/lib/pacemaker/cib", "cib.xml", cib, sizeof(cib)) < 0 ||
-	    strstr(cib, "-change-") == NULL ||
+	    strstr(cib, "-" ATTRIBUTE_SUFFIX_CHANGE) == NULL ||
 	    !pacemaker_node_name(node, deadline, NULL))
 		return false;
 	pacemaker_change_prefix(resource, node, prefix);

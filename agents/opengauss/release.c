@@ -18,6 +18,7 @@
 #include "lib/log.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 #include "protocol/params.h"
 
 /* Where the original settings are stored. Not in the data directory, because a
@@ -48,11 +49,11 @@ struct former {
  * restored, the file gets the suffix RESTORED instead of being deleted, because
  * Pacemaker may repeat a stop.
  */
-#define BEFORE   "settings-before"
-#define RESTORED "settings-restored"
+#define BEFORE   STATE_SUFFIX_SETTINGS_BEFORE
+#define RESTORED STATE_SUFFIX_SETTINGS_RESTORED
 
 /* This file exists while the resource has release=true. */
-#define MARKER "%.90s.release"
+#define MARKER "%.90s." RUN_SUFFIX_RELEASE
 
 void
 release_store_param(const struct opengauss_params *params, const char *resource)

@@ -19,6 +19,7 @@
 #include "lib/log.h"
 #include "lib/run_file.h"
 #include "ocf/agent.h"
+#include "protocol/files.h"
 #include "protocol/params.h"
 #include "protocol/repairer_file.h"
 
@@ -80,7 +81,7 @@ kill_repairer(const char *resource, int fd)
 bool
 repairer_dismiss(const char *resource, struct moment deadline)
 {
-	int fd = run_file_lock(resource, REPAIRER_FILE, deadline);
+	int fd = run_file_lock(resource, RUN_SUFFIX_REPAIRER, deadline);
 	bool is_between_steps;
 
 	if (fd < 0)
@@ -101,7 +102,7 @@ repairer_end(const struct call *call)
 		moment_share(call->deadline, moment_now(), END_SHARE)))
 		return;
 	log_warning("A step of the repair is interrupted");
-	fd = run_file_lock(call->instance, REPAIRER_FILE, moment_now());
+	fd = run_file_lock(call->instance, RUN_SUFFIX_REPAIRER, moment_now());
 	if (fd < 0)
 		return;
 	kill_repairer(call->instance, fd);
@@ -363,7 +364,8 @@ repairer_leave(struct agent_observer *observer, struct agent_facts *facts)
 	observe_close(observer);
 	log_close();
 	log_open_at_need(program);
-	fd = run_file_lock(observer->resource, REPAIRER_FILE, moment_now());
+	fd = run_file_lock(
+	    observer->resource, RUN_SUFFIX_REPAIRER, moment_now());
 	if (fd >= 0)
 		result =
 		    child_detach("gaussha-repair", (int *const[]){ &fd }, 1);

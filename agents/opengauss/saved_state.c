@@ -18,6 +18,7 @@
 #include "lib/own_files.h"
 #include "lib/run_file.h"
 #include "lib/text.h"
+#include "protocol/files.h"
 
 #define TEXT_MAX 2048
 #define LOCK_MS  1000
@@ -181,7 +182,7 @@ saved_state_open(const char *resource, struct saved_state_file *ret_file)
 
 	memset(ret_file, 0, sizeof(*ret_file));
 	ret_file->fd = run_file_lock(
-	    resource, "state", moment_after(moment_now(), LOCK_MS));
+	    resource, RUN_SUFFIX_STATE, moment_after(moment_now(), LOCK_MS));
 	if (ret_file->fd < 0)
 		return false;
 	n = pread(ret_file->fd, text, sizeof(text) - 1, 0);

@@ -7,6 +7,7 @@
 #include "gauss/settings/conf_change.h"
 #include "lib/text.h"
 #include "ocf/agent.h"
+#include "protocol/files.h"
 #include "protocol/params.h"
 
 #define FILE_MAX (OPENGAUSS_NPARAMS * CONF_TEXT_ASSIGNMENT_MAX)
@@ -53,8 +54,8 @@ store_values(const char *resource, const char *before,
 	 * than none.
 	 */
 	if (strcmp(text, before) != 0 &&
-	    last_run_replace_file(resource, LAST_RUN_PARAMS, text) != 0)
-		(void)last_run_remove_file(resource, LAST_RUN_PARAMS);
+	    last_run_replace_file(resource, STATE_SUFFIX_PARAMS, text) != 0)
+		(void)last_run_remove_file(resource, STATE_SUFFIX_PARAMS);
 }
 
 void
@@ -71,8 +72,8 @@ valid_params_recall(const struct call *call, struct why *ret_error)
 	invalid = params_find_invalid(texts, &error);
 	if ((invalid & params_set_of("datadir")) != 0)
 		return;
-	if (last_run_file(call->instance, LAST_RUN_PARAMS, file, sizeof(file)) <
-	    0)
+	if (last_run_file(
+		call->instance, STATE_SUFFIX_PARAMS, file, sizeof(file)) < 0)
 		file[0] = '\0';
 	parse_stored(file, param_from_environment("datadir"), stored);
 	for (unsigned i = 0; i < OPENGAUSS_NPARAMS; i++) {

@@ -9,11 +9,11 @@
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 #include "protocol/params.h"
+#include "protocol/properties.h"
 #include "protocol/request.h"
 #include "protocol/zones_text.h"
 
-#define ATTRIBUTE "zone"
-#define FRESH_S   60
+#define FRESH_S 60
 /*
  * If the node has no attribute "zone", it is read again after this time instead
  * of FRESH_S, because an administrator may be about to set it.
@@ -55,7 +55,7 @@ read_zone(const struct agent_observer *observer, const char *node,
 	strcpy(ret_zone, file.memory.zone);
 	if (is_fresh(&file.memory, now_s) && !must_refresh)
 		return;
-	is_read = pacemaker_get_property(node, ATTRIBUTE, value,
+	is_read = pacemaker_get_property(node, ATTRIBUTE_NAME_ZONE, value,
 		      moment_earlier(deadline, moment_after(now, QUERY_MS))) &&
 		  strlen(value) < REQUEST_NAME_MAX;
 	if (!is_read)

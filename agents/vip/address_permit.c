@@ -11,6 +11,7 @@
 #include "lib/why.h"
 #include "ocf/fence_events.h"
 #include "protocol/client.h"
+#include "protocol/files.h"
 
 #define ASK_MS     2000 /* a keeper normally answers within 2 ms */
 #define AGAIN_MS   20
@@ -19,7 +20,7 @@
 #define HISTORY_POLL_MS                                                        \
 	300 /* between two reads of Pacemaker's fencing history */
 #define RUN_DIR    "/run/gaussha"
-#define REGISTERED ".registered"
+#define REGISTERED "." RUN_SUFFIX_REGISTERED
 
 static bool
 is_auto(const char *database)

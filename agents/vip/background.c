@@ -16,6 +16,7 @@
 #include "lib/own_files.h"
 #include "lib/process.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 #include "protocol/tcp_list.h"
 
 int
@@ -42,8 +43,8 @@ open_lock_file(const struct ip *ip)
 	    path[sizeof(OWN_DIRECTORY_RUN) + 8 + IP_TEXT_MAX];
 
 	(void)own_directory_make(OWN_DIRECTORY_RUN);
-	snprintf(path, sizeof(path),
-	    OWN_DIRECTORY_RUN "/" TCP_LIST_LOCK_PREFIX "%s", ip_text(ip, text));
+	snprintf(path, sizeof(path), OWN_DIRECTORY_RUN "/" RUN_PREFIX_VIP "%s",
+	    ip_text(ip, text));
 	return open(
 	    path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
 }

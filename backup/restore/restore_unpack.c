@@ -31,9 +31,10 @@
 #include "lib/shell_words.h"
 #include "lib/text.h"
 #include "lib/tree.h"
+#include "protocol/files.h"
 
-#define TARGET  "gaussha.target"
-#define RETIRED "gaussha.restored-to"
+#define TARGET  DATA_FILE_TARGET
+#define RETIRED DATA_FILE_RESTORED_TO
 #define LONG_MS (INT64_C(7) * 24 * 3600 * 1000)
 #define MB      (1024 * 1024)
 

@@ -21,6 +21,7 @@
 #include "lib/own_files.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
 static const struct restart_server *
 find_server(const struct restart_plan *plan, const char *node)
@@ -471,7 +472,7 @@ describe(void *state, const struct driver_attempt *attempt,
  * lost, nodes are merely restarted again.
  */
 
-#define NOTE_FILE    "%.100s.restart"
+#define NOTE_FILE    "%.100s." RUN_SUFFIX_RESTART
 #define NOTE_VALID_S 900
 #define NOTE_MAX     (RESTART_PLAN_MAX * (TASK_PROGRESS_NAME_MAX + 24))
 

@@ -30,6 +30,7 @@
 #include "lib/run.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+#include "protocol/files.h"
 #include "protocol/params.h"
 
 /* Returns a setting of the node in corosync's nodelist, or "" if it is not set.
@@ -203,7 +204,7 @@ survive_plan_make(const struct survive_facts *facts,
 #define SURVIVE_NOTE_MAX (SETTINGS_NODES_MAX * SETTINGS_NAME_MAX + 1)
 
 #define NOTE_DIRECTORY "/var/lib/gaussha"
-#define NOTE_NAME      "unfinished-survive"
+#define NOTE_NAME      STATE_FILE_SURVIVAL
 
 /*
  * Reads the names of the lost nodes, separated by blanks, from the file that an

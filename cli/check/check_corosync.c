@@ -21,6 +21,7 @@
 #include "lib/why.h"
 #include "links/config.h"
 #include "ocf/pacemaker.h"
+#include "protocol/properties.h"
 #include "quorumd/setting.h"
 
 #define SBD_DEFAULT_S 5
@@ -315,9 +316,9 @@ check_observe_gateway(struct check_gateway *ret_gateway)
 		return;
 	}
 	ret_gateway->is_published =
-	    read_attribute(node, "gaussha-gateway", value, ret_gateway) &&
+	    read_attribute(node, ATTRIBUTE_NAME_GATEWAY, value, ret_gateway) &&
 	    sscanf(value, "%u", &ret_gateway->nanswering) == 1;
-	if (read_attribute(node, "gaussha-relay", value, ret_gateway))
+	if (read_attribute(node, ATTRIBUTE_NAME_RELAY, value, ret_gateway))
 		snprintf(ret_gateway->relay, sizeof(ret_gateway->relay),
 		    "%.23s", value);
 }

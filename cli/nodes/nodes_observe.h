@@ -7,6 +7,7 @@
 
 #include "cli/nodes/decide_nodes.h"
 #include "cli/setup/await_database.h"
+#include "protocol/files.h"
 
 struct summary;
 
@@ -49,7 +50,7 @@ void nodes_status_awaited(const void *context,
  * remains after a replacement that has not added the new node, so that the same
  * command can do that later. */
 #define NODES_NOTE_DIRECTORY "/var/lib/gaussha"
-#define NODES_NOTE           "unfinished-remove"
+#define NODES_NOTE           STATE_FILE_REMOVAL
 
 typedef void nodes_summariser(const struct nodes_facts *facts,
     const struct nodes_plan *plan, struct summary *summary);

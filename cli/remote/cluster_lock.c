@@ -18,13 +18,14 @@
 #include "cli/terminal/progress.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
 /*
  * The lock file. The length of the locked byte range encodes the enum
  * lock_state. The file's content names the holder, and is valid only in state
  * IS_HELD.
  */
-#define PATH OWN_DIRECTORY_RUN "/nodes.lock"
+#define PATH OWN_DIRECTORY_RUN "/" RUN_FILE_LOCK
 /*
  * The environment variable by which a command's children share its lock. Its
  * value is the holder's process id, or EMERGENCY if the command runs although

@@ -18,13 +18,14 @@
 #include "lib/text.h"
 #include "ocf/xpath.h"
 #include "protocol/findings.h"
+#include "protocol/properties.h"
 
 /*
  * The name of the cluster property that records an unfinished command. Its
  * prefix is not "gaussha-", because the keepers hold all properties with that
  * prefix in memory.
  */
-#define NAME      "gaussha_unfinished-%s"
+#define NAME      PROPERTY_PREFIX_UNFINISHED "%s"
 #define NAME_SIZE 48
 #define TEXT_MAX  (UNFINISHED_LINE_MAX + 112)
 /*

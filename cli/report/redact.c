@@ -12,12 +12,13 @@
 #include "cli/report/time_span.h"
 #include "lib/byte_order_mark.h"
 #include "lib/text.h"
+#include "protocol/properties.h"
 
 /*
  * This text occurs in the name of every node attribute that holds a queued
  * change of settings; see cli/settings/change_queue.h.
  */
-#define CHANGE "-change-"
+#define CHANGE "-" ATTRIBUTE_SUFFIX_CHANGE
 
 static const char *const keywords[] = {
 	/*

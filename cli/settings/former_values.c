@@ -10,8 +10,9 @@
 #include "gauss/programs/process.h"
 #include "lib/fnv1a.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
-#define SAVED_FILE "before-set.conf"
+#define SAVED_FILE STATE_SUFFIX_BEFORE_SET
 
 void
 former_values_save_file(const char *database, const char *conf)

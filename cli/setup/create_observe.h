@@ -15,6 +15,7 @@
 #include "cli/setup/cluster_steps.h"
 #include "gauss/decide_overwrite.h"
 #include "gauss/settings/setting_table.h"
+#include "protocol/files.h"
 
 struct arguments;
 
@@ -31,8 +32,8 @@ enum create_data {
  * subdirectory is renamed to CREATE_FINISHED, and its files are moved up. So
  * the name shows how far an interrupted gaussha create got.
  */
-#define CREATE_UNFINISHED "gaussha.new"
-#define CREATE_FINISHED   "gaussha.made"
+#define CREATE_UNFINISHED DATA_FILE_NEW
+#define CREATE_FINISHED   DATA_FILE_MADE
 
 /* Whether the owner can create a database in a directory. */
 enum create_rights {

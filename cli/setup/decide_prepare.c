@@ -14,6 +14,7 @@
 #include "gauss/instance.h"
 #include "lib/firewalld_sets.h"
 #include "lib/own_files.h"
+#include "protocol/files.h"
 
 #define LIST(module)                                                           \
 	"mkdir -p /etc/modules-load.d && echo " module                         \
@@ -297,7 +298,7 @@ decide_prepare_plan(const struct prepare_facts *facts,
 		    "Remove the example cluster of Debian's package, which has no other node");
 	if (facts->has_former_records) {
 		plan_step_begin(
-		    ret_plan, "touch " OWN_DIRECTORY_STATE "/" OWN_FILE_VOID)
+		    ret_plan, "touch " OWN_DIRECTORY_STATE "/" STATE_FILE_VOID)
 		    ->why = _(
 		    "The keeper sets the records of this server's former cluster aside");
 		plan_step_begin(ret_plan, "systemctl restart gausshad");

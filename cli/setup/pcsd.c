@@ -31,6 +31,7 @@
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
 #define FILE_MAX (256 * 1024)
 #define LETTERS  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
@@ -301,7 +302,7 @@ pcsd_status_query(struct create_facts *facts)
 }
 
 #define PARENT        "/var/lib/gaussha"
-#define DIRECTORY     PARENT "/prepared"
+#define DIRECTORY     PARENT "/" STATE_FILE_PREPARED
 #define USUAL_DATADIR USUAL_DIRECTORY "/db"
 #define BITS          32
 /*

@@ -29,6 +29,7 @@
 #include "lib/own_files.h"
 #include "lib/run.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
 #define ZONES_MAX (1024 * 1024)
 
@@ -310,7 +311,8 @@ prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 	ret_facts->has_former_records =
 	    corosync_file_is_missing() &&
 	    !proc_daemon_runs("corosync", "root") &&
-	    glob(OWN_DIRECTORY_STATE "/*.record", 0, NULL, &records) == 0;
+	    glob(OWN_DIRECTORY_STATE "/*." STATE_SUFFIX_RECORD, 0, NULL,
+		&records) == 0;
 	globfree(&records);
 	observe_firewall(port, ret_facts);
 	observe_owner(&local, ret_facts);

@@ -22,6 +22,7 @@
 #include "lib/shell_words.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
 #define COPY_SUFFIX                                                            \
 	".before-[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]-[0-9][0-9][0-9][0-9][0-9][0-9]"
@@ -536,8 +537,7 @@ kept_settings_are_isolated(const char *text)
 	return strstr(text, ADDED) != NULL;
 }
 
-#define CONF    "postgresql.conf"
-#define DAMAGED "gaussha.damaged"
+#define CONF "postgresql.conf"
 /*
  * "trust" is safe here: the unix socket is inside the kept copy, which only the
  * database's owner can enter.
@@ -727,7 +727,7 @@ kept_copy_mark_damaged(const struct instance *instance, const char *copy)
 	kept = *instance;
 	if (TEXT_COPY(kept.datadir, copy) >= (int)sizeof(kept.datadir))
 		return false;
-	return owner_file_write(&kept, DAMAGED, "", 0) == 0;
+	return owner_file_write(&kept, DATA_FILE_DAMAGED, "", 0) == 0;
 }
 
 void
@@ -742,7 +742,7 @@ kept_copy_find_damaged(
 	if (parent == NULL)
 		return;
 	while (next_copy(parent, instance, &copy))
-		if (owner_file_exists(&copy, DAMAGED))
+		if (owner_file_exists(&copy, DATA_FILE_DAMAGED))
 			snprintf(ret_name, size, "%s", copy.datadir + nparent);
 	closedir(parent);
 }
@@ -778,7 +778,7 @@ kept_copy_release(const struct instance *instance, struct why *why)
 		return true;
 	if (!kept_settings_undo(text, changed, sizeof(changed)))
 		return check_result(instance, CONF, -EFBIG, why);
-	(void)owner_file_remove(instance, DAMAGED);
+	(void)owner_file_remove(instance, DATA_FILE_DAMAGED);
 	return write_conf(instance, why) &&
 	       check_result(instance, KEPT_SETTINGS_HBA,
 		   owner_file_remove(instance, KEPT_SETTINGS_HBA), why);

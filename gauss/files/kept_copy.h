@@ -12,6 +12,8 @@
 #ifndef GAUSS_FILES_KEPT_COPY_H
 #define GAUSS_FILES_KEPT_COPY_H
 
+#include "protocol/files.h"
+#include "protocol/properties.h"
 #include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
@@ -73,7 +75,7 @@ bool kept_directory_move(
  * former data directory was kept. The path has the prefix KEPT_DIRECTORY_NOT if
  * the data was overwritten instead.
  */
-#define KEPT_DIRECTORY_ATTRIBUTE "%.200s-kept"
+#define KEPT_DIRECTORY_ATTRIBUTE "%.200s-" ATTRIBUTE_SUFFIX_KEPT
 #define KEPT_DIRECTORY_NOT       "not:"
 
 /*
@@ -93,7 +95,7 @@ bool kept_directory_move(
  * The file that a kept copy uses instead of pg_hba.conf. It allows only
  * connections over the unix socket.
  */
-#define KEPT_SETTINGS_HBA "gaussha-copy.hba"
+#define KEPT_SETTINGS_HBA DATA_FILE_COPY_HBA
 /*
  * This setting is 0 in a kept copy. Otherwise the copy's subscriptions would
  * consume changes that the running database needs.

@@ -25,6 +25,7 @@
 #include "lib/account.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
 /*
  * The order matters: the cases in which a new directory could hide existing
@@ -211,8 +212,8 @@ moved_server_find(const struct last_run *last, char ret_directory[PATH_MAX])
 static const char *const own_names[] = { "asp_data", "base",
 	"build_completed.done", "build_completed.start",
 	"build_completed.start.new", "current_logfiles", "current_logfiles.tmp",
-	"gaussdb.state", "gaussdb.state.temp", "gaussha.alone", "gaussha.async",
-	"gaussha.incarnation", "global", "gs_build.pid", "gs_gazelle.conf",
+	"gaussdb.state", "gaussdb.state.temp", DATA_FILE_ALONE, DATA_FILE_ASYNC,
+	DATA_FILE_INCARNATION, "global", "gs_build.pid", "gs_gazelle.conf",
 	"gs_profile", "pg_clog", "pg_copydir", "pg_csnlog", "pg_ctl.lock",
 	"pg_errorinfo", "pg_hba.conf", "pg_hba.conf.new", "pg_hba.conf.old",
 	"pg_ident.conf", "pg_llog", "pg_location", "pg_log", "pg_logical",

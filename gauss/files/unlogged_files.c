@@ -14,8 +14,8 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
-#define MARK_FILE "gaussha.unlogged"
 /* Prefixes of names in a database's directory, which the server ignores. */
 #define SAVED  "gaussha.saved."
 #define HIDDEN "gaussha.hidden."
@@ -280,7 +280,8 @@ unlogged_files_saved_at(const struct instance *instance)
 	char text[LSN_TEXT_MAX];
 	struct lsn end;
 
-	return owner_file_read(instance, MARK_FILE, text, sizeof(text)) > 0 &&
+	return owner_file_read(
+		   instance, DATA_FILE_UNLOGGED, text, sizeof(text)) > 0 &&
 		       lsn_parse(text, &end)
 		   ? end
 		   : (struct lsn){ 0 };
@@ -301,8 +302,9 @@ unlogged_files_prepare(
 static bool
 is_marked(int error, struct why *why)
 {
-	return error == 0 || why_fail(why, MARK_FILE " cannot be changed: %s",
-				 strerror(-error));
+	return error == 0 ||
+	       why_fail(why, DATA_FILE_UNLOGGED " cannot be changed: %s",
+		   strerror(-error));
 }
 
 bool
@@ -314,8 +316,8 @@ unlogged_files_save(
 	lsn_text(end, text);
 	return unlogged_files_discard(instance, false, why) &&
 	       change_files(instance, save_file, why) &&
-	       is_marked(
-		   owner_file_write(instance, MARK_FILE, text, strlen(text)),
+	       is_marked(owner_file_write(
+			     instance, DATA_FILE_UNLOGGED, text, strlen(text)),
 		   why);
 }
 
@@ -334,6 +336,7 @@ unlogged_files_discard(
 {
 	return (!is_standby || change_files(instance, take_away, why)) &&
 	       change_files(instance, show_init_fork, why) &&
-	       is_marked(owner_file_remove(instance, MARK_FILE), why) &&
+	       is_marked(
+		   owner_file_remove(instance, DATA_FILE_UNLOGGED), why) &&
 	       change_files(instance, delete_saved, why);
 }

@@ -12,8 +12,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/why.h"
-
-#define FILE_NAME "gaussha.incarnation"
+#include "protocol/files.h"
 
 #define TEXT_MAX 300
 
@@ -59,7 +58,8 @@ incarnation_read(const struct instance *instance, const char *node)
 {
 	char text[TEXT_MAX];
 
-	if (owner_file_read(instance, FILE_NAME, text, sizeof(text)) < 0)
+	if (owner_file_read(
+		instance, DATA_FILE_INCARNATION, text, sizeof(text)) < 0)
 		return 0;
 	return incarnation_parse(text, node);
 }
@@ -90,10 +90,11 @@ incarnation_renew(const struct instance *instance, const char *node,
 	if (error == 0 && n >= (int)sizeof(text))
 		error = -ENAMETOOLONG;
 	if (error == 0)
-		error = owner_file_write(instance, FILE_NAME, text, (size_t)n);
+		error = owner_file_write(
+		    instance, DATA_FILE_INCARNATION, text, (size_t)n);
 	if (error != 0)
 		return why_fail(why, "%s in %s cannot be written: %s",
-		    FILE_NAME, instance->datadir, strerror(-error));
+		    DATA_FILE_INCARNATION, instance->datadir, strerror(-error));
 	*ret_id = id;
 	return true;
 }
@@ -101,12 +102,12 @@ incarnation_renew(const struct instance *instance, const char *node,
 bool
 incarnation_remove(const struct instance *instance, struct why *why)
 {
-	int error = owner_file_remove(instance, FILE_NAME);
+	int error = owner_file_remove(instance, DATA_FILE_INCARNATION);
 
 	if (error == 0)
 		return true;
-	return why_fail(why, "%s in %s cannot be removed: %s", FILE_NAME,
-	    instance->datadir, strerror(-error));
+	return why_fail(why, "%s in %s cannot be removed: %s",
+	    DATA_FILE_INCARNATION, instance->datadir, strerror(-error));
 }
 
 bool
@@ -115,7 +116,7 @@ incarnation_has_returned(const struct instance *instance, const char *node)
 	struct stat marker, file;
 
 	return owner_file_stat(instance, SERVER_BUILD_MARKER, &marker) == 0 &&
-	       owner_file_stat(instance, FILE_NAME, &file) == 0 &&
+	       owner_file_stat(instance, DATA_FILE_INCARNATION, &file) == 0 &&
 	       file.st_ctime > marker.st_mtime &&
 	       incarnation_read(instance, node) != 0;
 }

@@ -13,9 +13,9 @@
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/text.h"
+#include "protocol/files.h"
 
 #define DIRECTORY "/var/lib/gaussha"
-#define OWNER     "owner"
 
 static const char *const files[] = { LAST_RUN_COPIES };
 
@@ -165,7 +165,8 @@ last_run_read(
 {
 	char text[LAST_RUN_TEXT_MAX];
 
-	return read_file(resource, LAST_RUN_FACTS, text, sizeof(text)) >= 0 &&
+	return read_file(resource, STATE_SUFFIX_LAST_RUN, text, sizeof(text)) >=
+		   0 &&
 	       last_run_parse(text, ret_last) &&
 	       (datadir == NULL || strcmp(ret_last->datadir, datadir) == 0);
 }
@@ -186,7 +187,8 @@ last_run_read_owner(
 	if (last_run_read(resource, NULL, ret_last) && is_in(ret_last, datadir))
 		return true;
 	*ret_last = (struct last_run){ .uid = 0 };
-	return read_file(resource, OWNER, text, sizeof(text)) >= 0 &&
+	return read_file(resource, STATE_SUFFIX_OWNER, text, sizeof(text)) >=
+		   0 &&
 	       parse_location(text, ret_last) && is_in(ret_last, datadir);
 }
 
@@ -205,7 +207,7 @@ last_run_owner(const char *resource, const char *datadir)
 	char text[LAST_RUN_TEXT_MAX];
 
 	if (last_run_read_owner(resource, datadir, &last) ||
-	    (read_file(resource, OWNER, text, sizeof(text)) >= 0 &&
+	    (read_file(resource, STATE_SUFFIX_OWNER, text, sizeof(text)) >= 0 &&
 		parse_location(text, &last)) ||
 	    last_run_read(resource, NULL, &last))
 		return last.uid;
@@ -232,7 +234,7 @@ last_run_write(const char *resource, const struct last_run *last)
 	char text[LAST_RUN_TEXT_MAX];
 	int n = last_run_format(last, text);
 
-	return write_record(resource, LAST_RUN_FACTS, text, n);
+	return write_record(resource, STATE_SUFFIX_LAST_RUN, text, n);
 }
 
 int
@@ -256,7 +258,7 @@ last_run_learn_owner(
 	strcpy(last.datadir, datadir);
 	strcpy(last.directory, instance->datadir);
 	n = format_location(&last, text);
-	return write_record(resource, OWNER, text, n);
+	return write_record(resource, STATE_SUFFIX_OWNER, text, n);
 }
 
 ssize_t

@@ -26,13 +26,12 @@
 #include <sys/types.h>
 
 #include "gauss/files/file_system.h"
+#include "protocol/files.h"
 
 struct instance;
 struct why;
 
-#define LAST_RUN_FACTS  "last-run"
-#define LAST_RUN_PARAMS "params"
-#define LAST_RUN_COPIES "postgresql.conf", "pg_hba.conf"
+#define LAST_RUN_COPIES STATE_SUFFIX_CONF, STATE_SUFFIX_HBA
 
 #define LAST_RUN_TEXT_MAX (6 * PATH_MAX)
 

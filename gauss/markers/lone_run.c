@@ -15,11 +15,10 @@
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/sync_settings.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
-#define FILE_NAME  "gaussha.alone"
-#define ASYNC_NAME "gaussha.async"
-#define STARTED    "started"
-#define START_MAX  100
+#define STARTED   STATE_SUFFIX_STARTED
+#define START_MAX 100
 
 /* Identifies a start of the server. A member is 0 if its file is missing. */
 struct start {
@@ -61,7 +60,7 @@ write_note(const struct instance *instance, const char *name, struct why *why)
 bool
 lone_run_write_note(const struct instance *instance, struct why *why)
 {
-	return write_note(instance, FILE_NAME, why);
+	return write_note(instance, DATA_FILE_ALONE, why);
 }
 
 static long long
@@ -228,7 +227,7 @@ lone_run_note(
 	if (is_stored &&
 	    is_hidden_copy(instance, resource, &start, &stored, why))
 		return false;
-	if (was_async && !write_note(instance, ASYNC_NAME, why))
+	if (was_async && !write_note(instance, DATA_FILE_ASYNC, why))
 		return false;
 	if ((is_suspect || role == ROLE_NORMAL) &&
 	    !lone_run_write_note(instance, why))
@@ -240,18 +239,18 @@ lone_run_note(
 bool
 lone_run_is_noted(const struct instance *instance)
 {
-	return owner_file_exists(instance, FILE_NAME);
+	return owner_file_exists(instance, DATA_FILE_ALONE);
 }
 
 bool
 lone_run_was_async(const struct instance *instance)
 {
-	return owner_file_exists(instance, ASYNC_NAME);
+	return owner_file_exists(instance, DATA_FILE_ASYNC);
 }
 
 void
 lone_run_forget(const struct instance *instance)
 {
-	(void)owner_file_remove(instance, FILE_NAME);
-	(void)owner_file_remove(instance, ASYNC_NAME);
+	(void)owner_file_remove(instance, DATA_FILE_ALONE);
+	(void)owner_file_remove(instance, DATA_FILE_ASYNC);
 }

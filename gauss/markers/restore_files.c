@@ -14,8 +14,8 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
-#define MARK_FILE  "gaussha.restored"
 #define TEXT_MAX   (RESTORE_MARK_ORIGIN_MAX + 64)
 #define DIGITS_MAX 19
 
@@ -56,7 +56,8 @@ restore_mark_read(
     const struct instance *instance, struct restore_mark *ret_mark)
 {
 	char text[TEXT_MAX];
-	ssize_t n = owner_file_read(instance, MARK_FILE, text, sizeof(text));
+	ssize_t n =
+	    owner_file_read(instance, DATA_FILE_RESTORED, text, sizeof(text));
 
 	(void)restore_mark_parse(n < 0 ? "" : text, ret_mark);
 	return n >= 0 || n == -ENOENT;
@@ -69,21 +70,22 @@ restore_mark_write(const struct instance *instance,
 	char text[TEXT_MAX];
 	int n = snprintf(text, sizeof(text), "%u %" PRIu64 " %s\n",
 	    mark->time_s, mark->term, mark->origin);
-	int error = owner_file_write(instance, MARK_FILE, text, (size_t)n);
+	int error =
+	    owner_file_write(instance, DATA_FILE_RESTORED, text, (size_t)n);
 
 	if (error != 0)
-		why_set(why, "%s in %.300s cannot be written: %s", MARK_FILE,
-		    instance->datadir, strerror(-error));
+		why_set(why, "%s in %.300s cannot be written: %s",
+		    DATA_FILE_RESTORED, instance->datadir, strerror(-error));
 	return error == 0;
 }
 
 bool
 restore_mark_remove(const struct instance *instance, struct why *why)
 {
-	int error = owner_file_remove(instance, MARK_FILE);
+	int error = owner_file_remove(instance, DATA_FILE_RESTORED);
 
 	return error == 0 || why_fail(why, "%.300s cannot be deleted: %s",
-				 MARK_FILE, strerror(-error));
+				 DATA_FILE_RESTORED, strerror(-error));
 }
 
 #define STATE_MAX 8192

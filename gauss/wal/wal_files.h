@@ -12,6 +12,7 @@
 #include <time.h>
 
 #include "gauss/lsn.h"
+#include "protocol/files.h"
 
 struct instance;
 struct why;
@@ -87,7 +88,7 @@ bool wal_archive_resume(const struct instance *instance, struct lsn from,
  * The beginning of the name of the file with which gaussha backup setup marks
  * the archive. The database's system identifier follows.
  */
-#define WAL_ARCHIVED_MARK ".gaussha-database-"
+#define WAL_ARCHIVED_MARK STORAGE_PREFIX_DATABASE
 
 /* A WAL file or a note. */
 struct archived_file {

@@ -10,9 +10,10 @@
 
 #include "gauss/files/small_file.h"
 #include "gauss/owner.h"
+#include "protocol/files.h"
 
-#define RESTORED  ".gaussha-restored-"
-#define PROMOTED  ".gaussha-promoted-"
+#define RESTORED  STORAGE_PREFIX_RESTORED
+#define PROMOTED  STORAGE_PREFIX_PROMOTED
 #define NAME_SIZE 96
 
 int

@@ -19,14 +19,13 @@
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
-#define FILE_NAME "addresses"
 /*
  * The file with this name has a line "ADDRESS DATABASE" for each virtual IP. It
- * is separate from FILE_NAME, whose format older GaussHA versions must still
- * read.
+ * is separate from RUN_FILE_ADDRESSES, whose format older GaussHA versions must
+ * still read.
  */
-#define DATABASES_NAME "address-databases"
 #define DATABASES_BYTES                                                        \
 	(ADDRESSES_MAX * (ADDRESS_MAX + ADDRESS_DATABASE_MAX) + 1)
 #define DROP_MS 5000
@@ -46,8 +45,8 @@ save_addresses(const struct keeper *keeper)
 	for (unsigned i = 0; i < ADDRESSES_MAX; i++)
 		if (held[i].address[0] != '\0')
 			TEXT_APPEND(text, "%s\n", held[i].address);
-	if (keeper->io->own_file_replace(
-		keeper->run_directory, FILE_NAME, text, strlen(text)) != 0)
+	if (keeper->io->own_file_replace(keeper->run_directory,
+		RUN_FILE_ADDRESSES, text, strlen(text)) != 0)
 		log_warning(
 		    "cannot store the addresses of this node: a restarted keeper will not know them");
 }
@@ -62,8 +61,8 @@ save_databases(const struct keeper *keeper)
 		if (held[i].database[0] != '\0')
 			TEXT_APPEND(
 			    text, "%s %s\n", held[i].address, held[i].database);
-	if (keeper->io->own_file_replace(
-		keeper->run_directory, DATABASES_NAME, text, strlen(text)) != 0)
+	if (keeper->io->own_file_replace(keeper->run_directory,
+		RUN_FILE_ADDRESS_OWNERS, text, strlen(text)) != 0)
 		log_warning(
 		    "cannot store the databases of this node's addresses");
 }
@@ -85,8 +84,8 @@ load_databases(struct keeper *keeper)
 	char text[DATABASES_BYTES], *rest;
 	char address[ADDRESS_MAX], database[ADDRESS_DATABASE_MAX];
 
-	if (keeper->io->small_file_read(
-		keeper->run_directory, DATABASES_NAME, text, sizeof(text)) < 0)
+	if (keeper->io->small_file_read(keeper->run_directory,
+		RUN_FILE_ADDRESS_OWNERS, text, sizeof(text)) < 0)
 		return;
 	for (const char *line = strtok_r(text, "\n", &rest); line != NULL;
 	     line = strtok_r(NULL, "\n", &rest)) {
@@ -113,8 +112,8 @@ addresses_init(struct keeper *keeper)
 	memset(addresses, 0, sizeof(*addresses));
 	if (io->getifaddrs(&addresses->former) != 0)
 		addresses->former = NULL;
-	if (io->small_file_read(
-		keeper->run_directory, FILE_NAME, text, sizeof(text)) < 0)
+	if (io->small_file_read(keeper->run_directory, RUN_FILE_ADDRESSES, text,
+		sizeof(text)) < 0)
 		return;
 	for (line = strtok_r(text, "\n", &rest);
 	     line != NULL && n < ADDRESSES_MAX;

@@ -14,6 +14,7 @@
 #include "lib/loop.h"
 #include "lib/own_files.h"
 #include "lib/wire.h"
+#include "protocol/files.h"
 #include "protocol/messages.h"
 #include "protocol/registry.h"
 
@@ -24,8 +25,6 @@
  */
 #define UNKNOWING_MS 15000
 
-#define HANDOVER_FILE "lease"
-
 static void
 store_handover(struct keeper *keeper, bool is_exit)
 {
@@ -34,7 +33,7 @@ store_handover(struct keeper *keeper, bool is_exit)
 	    lease_hand_over(&state->lease, is_exit, keeper_now(keeper));
 
 	state->stored_ms = handover.wait_ms;
-	if (keeper->io->own_file_replace(keeper->run_directory, HANDOVER_FILE,
+	if (keeper->io->own_file_replace(keeper->run_directory, RUN_FILE_LEASE,
 		&handover, sizeof(handover)) != 0)
 		log_warning(
 		    "cannot store how long leases last: a restarted keeper will go by corosync.conf");
@@ -61,7 +60,7 @@ load_handover(struct keeper *keeper)
 	char bytes[sizeof(handover) + 1];
 
 	if (keeper->io->small_file_read_head(keeper->run_directory,
-		HANDOVER_FILE, bytes,
+		RUN_FILE_LEASE, bytes,
 		sizeof(bytes)) != (ssize_t)sizeof(handover))
 		return;
 	memcpy(&handover, bytes, sizeof(handover));

@@ -16,12 +16,13 @@
 #include "lib/notify.h"
 #include "lib/own_files.h"
 #include "lib/text.h"
+#include "protocol/files.h"
 
 /*
  * The name of the file that stores the device's path, and of the device's
  * descriptor in systemd's store.
  */
-#define NAME    "watchdog"
+#define NAME    RUN_FILE_WATCHDOG
 #define FEED_MS 100
 /*
  * The last feed is attempted within this time before its deadline, because a

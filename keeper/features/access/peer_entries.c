@@ -20,6 +20,7 @@
 #include "lib/text.h"
 #include "lib/why.h"
 #include "links/cmap_config.h"
+#include "protocol/files.h"
 
 /* Corosync's configuration is read only after its list of nodes has been
  * unchanged for this long, because the nodes reload it one after the other. */
@@ -42,7 +43,6 @@
 /* This file lists addresses, separated by blanks: this node's first address,
  * then those of all nodes, then those of removed nodes that may still be in a
  * database's configuration. */
-#define HOSTS_FILE "node-addresses"
 #define HOSTS_MAX                                                              \
 	(1 + CONFIG_NODES_MAX * CONFIG_ADDRESSES_MAX + REMOVED_HOSTS_MAX)
 
@@ -390,7 +390,7 @@ store_hosts(struct keeper *keeper)
 			TEXT_APPEND(text, "%s ", state->removed[i].host);
 	if (strcmp(text, state->stored) != 0 &&
 	    disk_queue_write(
-		keeper, PEER_ENTRIES_TAG, HOSTS_FILE, text, strlen(text)))
+		keeper, PEER_ENTRIES_TAG, STATE_FILE_HOSTS, text, strlen(text)))
 		strcpy(state->stored, text);
 }
 
@@ -434,7 +434,7 @@ peer_entries_start(struct keeper *keeper)
 	struct why why;
 	size_t n = 0;
 
-	if (keeper->io->store_read(keeper->state_directory, HOSTS_FILE,
+	if (keeper->io->store_read(keeper->state_directory, STATE_FILE_HOSTS,
 		(unsigned char *)state->stored, &n, &why) != STORE_FOUND)
 		n = 0;
 	state->stored[n] = '\0';

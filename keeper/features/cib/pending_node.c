@@ -11,6 +11,7 @@
 #include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
+#include "protocol/properties.h"
 
 /* Delays of the first and the last read of the CIB after a change of the
  * membership. The former DC's stale update usually arrives within a second. */
@@ -70,7 +71,7 @@ static bool
 start_transition(struct moment deadline, struct why *why)
 {
 	char now_s[32];
-	const struct attribute attribute = { "gaussha-rejoined", now_s };
+	const struct attribute attribute = { ATTRIBUTE_NAME_REJOINED, now_s };
 
 	snprintf(now_s, sizeof(now_s), "%lld", (long long)time(NULL));
 	return pacemaker_set_attributes(&attribute, 1, deadline, why);

@@ -7,6 +7,7 @@
 
 #include "lib/text.h"
 #include "ocf/xpath.h"
+#include "protocol/properties.h"
 
 /* Lists an attribute of the elements that the path finds. Returns false if the
  * list is incomplete. */
@@ -42,7 +43,7 @@ has_node(const struct nodes *nodes, const char *name)
 	"@template=/cib/configuration/resources/template[@type='opengauss']/@id]"
 #define PROPERTIES                                                             \
 	"/cib/configuration/crm_config/cluster_property_set"                   \
-	"/nvpair[starts-with(@name,'gaussha-')]"
+	"/nvpair[starts-with(@name,'" KEEPERS_PREFIX "')]"
 /* The fence devices, except those whose success leaves the node running. */
 #define SWITCHES                                                               \
 	"/cib/configuration/resources//primitive[@class='stonith' and "        \

@@ -10,6 +10,7 @@
 #include "keeper/services/store/disk_queue.h"
 #include "keeper/services/store/store.h"
 #include "lib/log.h"
+#include "protocol/files.h"
 #include "protocol/messages.h"
 
 /*
@@ -57,8 +58,8 @@ set_watermark_aside(struct keeper *keeper, const char *database)
 static bool
 set_settings_aside(struct keeper *keeper, const char *database)
 {
-	static const char *const suffixes[] = { LAST_RUN_FACTS, LAST_RUN_COPIES,
-		LAST_RUN_PARAMS, REGION_KEY_MARK };
+	static const char *const suffixes[] = { STATE_SUFFIX_LAST_RUN,
+		LAST_RUN_COPIES, STATE_SUFFIX_PARAMS, STATE_SUFFIX_SIGNED };
 	char file[FILES_NAME_MAX];
 
 	for (size_t i = 0; i < sizeof(suffixes) / sizeof(suffixes[0]); i++) {
@@ -101,7 +102,7 @@ set_all_aside(struct keeper *keeper)
 	       set_aside(keeper, STATE_FILE_ROSTER) &&
 	       keeper->io->left_out_save(
 		   keeper->state_directory, 0, 0, &keeper->identity.failure) &&
-	       set_aside(keeper, OWN_FILE_VOID);
+	       set_aside(keeper, STATE_FILE_VOID);
 }
 
 static void
@@ -130,7 +131,7 @@ identity_start(struct keeper *keeper)
 	struct why why;
 	size_t n = 0;
 
-	if (keeper->io->store_read(directory, OWN_FILE_VOID, buf, &n, &why) ==
+	if (keeper->io->store_read(directory, STATE_FILE_VOID, buf, &n, &why) ==
 	    STORE_FOUND)
 		identity->is_void = !set_all_aside(keeper);
 	if (identity->is_void)
@@ -161,13 +162,13 @@ identity_renew(struct keeper *keeper, const char *reason)
 	identity->is_void = true;
 	connection_leave_briefly(keeper, reason);
 	error = keeper->io->own_file_replace(
-	    keeper->state_directory, OWN_FILE_VOID, reason, strlen(reason));
+	    keeper->state_directory, STATE_FILE_VOID, reason, strlen(reason));
 	if (error == 0) {
 		keeper->io->loop_end();
 		return;
 	}
 	why_set(&identity->failure,
-	    "%s/" OWN_FILE_VOID " cannot be written: %s",
+	    "%s/" STATE_FILE_VOID " cannot be written: %s",
 	    keeper->state_directory, strerror(-error));
 	log_error("%s", identity->failure.text);
 }
@@ -405,7 +406,7 @@ identity_problem(const struct keeper *keeper, struct why *ret_sentence,
 			keeper, identity->members[i].roster.node));
 		why_set(ret_remedy,
 		    "on the node that came from elsewhere, run touch " OWN_DIRECTORY_STATE
-		    "/" OWN_FILE_VOID " && systemctl restart gausshad");
+		    "/" STATE_FILE_VOID " && systemctl restart gausshad");
 		return true;
 	}
 	return false;

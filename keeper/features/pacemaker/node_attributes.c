@@ -25,6 +25,7 @@
 #include "keeper/services/group/report.h"
 #include "lib/log.h"
 #include "lib/text.h"
+#include "protocol/properties.h"
 
 static void __attribute__((format(printf, 3, 4)))
 set_value(struct attribute_values *values, enum attribute_kind which,
@@ -168,14 +169,14 @@ node_attributes_name(const char *database, enum attribute_kind which,
     char ret_name[ATTRIBUTE_MAX])
 {
 	static const char *const suffixes[] = {
-		[ATTR_STATE] = "state",
-		[ATTR_PROMOTION] = "promotion",
-		[ATTR_TERM] = "term",
-		[ATTR_RECORD] = "record",
-		[ATTR_LEASE] = "lease",
-		[ATTR_SYNC] = "sync",
-		[ATTR_LSN] = "lsn",
-		[ATTR_LAG] = "lag",
+		[ATTR_STATE] = ATTRIBUTE_SUFFIX_STATE,
+		[ATTR_PROMOTION] = ATTRIBUTE_SUFFIX_PROMOTION,
+		[ATTR_TERM] = ATTRIBUTE_SUFFIX_TERM,
+		[ATTR_RECORD] = ATTRIBUTE_SUFFIX_RECORD,
+		[ATTR_LEASE] = ATTRIBUTE_SUFFIX_LEASE,
+		[ATTR_SYNC] = ATTRIBUTE_SUFFIX_SYNC,
+		[ATTR_LSN] = ATTRIBUTE_SUFFIX_LSN,
+		[ATTR_LAG] = ATTRIBUTE_SUFFIX_LAG,
 	};
 
 	if (which == ATTR_SCORE || which == ATTR_PERMANENT)

@@ -19,6 +19,7 @@
 #include "lib/loop.h"
 #include "lib/text.h"
 #include "lib/worker.h"
+#include "protocol/properties.h"
 
 /* The worker, which runs Pacemaker's tools. */
 /* Time limit for one message. It is long enough for one of Pacemaker's daemons
@@ -179,8 +180,8 @@ pacemaker_gateway_next(struct pacemaker_gateway *gateway,
 		return false;
 	memset(ret_message, 0, sizeof(*ret_message));
 	snprintf(number, sizeof(number), "%u", (unsigned)values.nanswering);
-	add_attribute(ret_message, "gaussha-gateway", number);
-	add_attribute(ret_message, "gaussha-relay", relay);
+	add_attribute(ret_message, ATTRIBUTE_NAME_GATEWAY, number);
+	add_attribute(ret_message, ATTRIBUTE_NAME_RELAY, relay);
 	gateway->sent = values;
 	gateway->sent_at = now;
 	return true;

@@ -22,6 +22,7 @@
 #include "lib/log.h"
 #include "lib/text.h"
 #include "lib/wire.h"
+#include "protocol/files.h"
 
 bool
 decide_region_trust_marks(const struct region_signing_facts *facts)
@@ -153,14 +154,14 @@ void
 region_key_load(const char *path, const char *directory, const char *database,
     bool sets_mark, struct region_key *ret_key)
 {
-	char name[WIRE_NAME_MAX + sizeof("." REGION_KEY_MARK)];
+	char name[WIRE_NAME_MAX + sizeof("." STATE_SUFFIX_SIGNED)];
 	char mark[PATH_MAX + sizeof(name)];
 	struct stat about;
 	int error;
 
 	memset(ret_key, 0, sizeof(*ret_key));
 	ret_key->state = read_key(path, ret_key->bytes, &ret_key->problem);
-	snprintf(name, sizeof(name), "%s." REGION_KEY_MARK, database);
+	snprintf(name, sizeof(name), "%s." STATE_SUFFIX_SIGNED, database);
 	snprintf(mark, sizeof(mark), "%s/%s", directory, name);
 	/*
 	 * Treat any error but ENOENT as if the marker file existed, so that a

@@ -16,6 +16,7 @@
 #include "lib/sha256.h"
 #include "lib/why.h"
 #include "lib/wire.h"
+#include "protocol/files.h"
 
 struct database;
 
@@ -84,14 +85,11 @@ const char *decide_region_trust_admits(const struct region_filter_facts *facts);
 
 /*
  * Both regions sign their notices with the key in this file. A child process
- * rereads the key and REGION_KEY_MARK every few seconds, so that a new key
+ * rereads the key and STATE_SUFFIX_SIGNED every few seconds, so that a new key
  * needs no restart.
  */
 
 #define REGION_KEY_FILE "/etc/corosync/gaussha-region.key"
-/* The suffix of the marker file DATABASE.signed in the keeper's state
- * directory. While that file exists, unsigned notices are rejected. */
-#define REGION_KEY_MARK "signed"
 
 enum region_key_state {
 	REGION_KEY_UNKNOWN, /* not read yet */

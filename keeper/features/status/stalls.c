@@ -10,8 +10,8 @@
 #include "keeper/services/store/store.h"
 #include "lib/log.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
-#define STALL_FILE  "longest-stall"
 #define RETENTION_S (30 * 86400)
 /* Shorter stalls are ignored, because keepers report only twice a second, so
  * such gaps between messages are normal. */
@@ -35,8 +35,8 @@ stalls_start(struct keeper *keeper)
 	size_t n = 0;
 
 	memset(stalls, 0, sizeof(*stalls));
-	if (keeper->io->store_read(keeper->state_directory, STALL_FILE, text,
-		&n, &why) != STORE_FOUND)
+	if (keeper->io->store_read(keeper->state_directory, STATE_FILE_STALL,
+		text, &n, &why) != STORE_FOUND)
 		return;
 	text[n] = '\0';
 	if (sscanf((char *)text, "%9" SCNd64 " %15" SCNd64, &stored.ms,
@@ -59,7 +59,7 @@ record_stall(
 	    subject, ms);
 	snprintf(text, sizeof(text), "%" PRId64 " %" PRId64 "\n", ms, now_s);
 	(void)disk_queue_write(
-	    keeper, STALLS_TAG, STALL_FILE, text, strlen(text));
+	    keeper, STALLS_TAG, STATE_FILE_STALL, text, strlen(text));
 }
 
 static void

@@ -19,6 +19,7 @@
 #include "lib/privilege.h"
 #include "lib/sock_diag.h"
 #include "lib/worker.h"
+#include "protocol/files.h"
 #include "protocol/messages.h"
 #include "protocol/part_code.h"
 
@@ -137,7 +138,7 @@ mark_present(struct tcp_worker *worker, const struct ip *address)
 static void
 find_addresses(struct tcp_worker *worker)
 {
-	const size_t nprefix = strlen(TCP_LIST_LOCK_PREFIX);
+	const size_t nprefix = strlen(RUN_PREFIX_VIP);
 	DIR *directory = opendir(OWN_DIRECTORY_RUN);
 	const struct dirent *entry;
 	struct ifaddrs *all = NULL;
@@ -148,7 +149,7 @@ find_addresses(struct tcp_worker *worker)
 	while ((entry = readdir(directory)) != NULL) {
 		const char *name = entry->d_name;
 
-		if (strncmp(name, TCP_LIST_LOCK_PREFIX, nprefix) == 0 &&
+		if (strncmp(name, RUN_PREFIX_VIP, nprefix) == 0 &&
 		    ip_parse(name + nprefix, &address) &&
 		    (all != NULL || getifaddrs(&all) == 0) &&
 		    addresses_contain(all, name + nprefix))

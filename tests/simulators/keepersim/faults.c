@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "lib/node_set.h"
+#include "protocol/files.h"
 #include "tests/simulators/keepersim/changes.h"
 
 #define FAULTS_MS 45000
@@ -785,7 +786,7 @@ void_foreign_records(struct node *node)
 	    world.now - world.last_commit.at < 60000 ||
 	    !identity_problem(&node->keeper, &sentence, &remedy))
 		return;
-	(void)sim_own_file_replace(OWN_DIRECTORY_STATE, OWN_FILE_VOID, "", 0);
+	(void)sim_own_file_replace(OWN_DIRECTORY_STATE, STATE_FILE_VOID, "", 0);
 	node_restart_keeper(node, 0);
 }
 

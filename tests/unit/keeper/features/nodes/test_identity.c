@@ -80,7 +80,7 @@ a_clone_sets_its_records_aside(void)
 	      scratch_has(&scratch, "pay.watermark.former") &&
 	      scratch_has(&scratch, "db.watermark"));
 	CHECK(!left_out_exists(scratch.datadir) &&
-	      !scratch_has(&scratch, OWN_FILE_VOID));
+	      !scratch_has(&scratch, STATE_FILE_VOID));
 	scratch_drop(&scratch);
 }
 
@@ -103,7 +103,7 @@ void_records_that_stay_keep_the_node_out(void)
 
 	scratch = scratch_make();
 	scratch_file(&scratch, "db.record", "x");
-	scratch_file(&scratch, OWN_FILE_VOID, "");
+	scratch_file(&scratch, STATE_FILE_VOID, "");
 	snprintf(path, sizeof(path), "%s/db.record.former", scratch.datadir);
 	CHECK_EQ(mkdir(path, 0700), 0);
 	start_as(2);
@@ -152,7 +152,7 @@ records_of_two_clusters_never_mix(void)
 	meet_cluster(7, true);
 	CHECK(!identity_ignores(&keeper, 1) && !has_ended);
 	meet_cluster(8, true);
-	CHECK(has_ended && scratch_has(&scratch, OWN_FILE_VOID));
+	CHECK(has_ended && scratch_has(&scratch, STATE_FILE_VOID));
 	scratch_drop(&scratch);
 }
 
