@@ -8,8 +8,9 @@
 #ifndef FENCING_FENCED_MARKER_H
 #define FENCING_FENCED_MARKER_H
 
-#include "protocol/files.h"
 #include <stdbool.h>
+
+#include "protocol/files.h"
 
 struct why;
 

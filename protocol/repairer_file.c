@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "protocol/repairer_file.h"
 
-#include "protocol/files.h"
 #include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
 #include <stdio.h>
 #include <unistd.h>
+
+#include "protocol/files.h"
 
 #define TRY_AGAIN_MS 5
 

@@ -17,9 +17,10 @@
 #ifndef PROTOCOL_STORAGE_CLAIM_H
 #define PROTOCOL_STORAGE_CLAIM_H
 
-#include "protocol/files.h"
 #include <stdbool.h>
 #include <stdint.h>
+
+#include "protocol/files.h"
 
 struct why;
 

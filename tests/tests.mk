@@ -144,6 +144,12 @@ $(BUILD)/old-kernel: tests/old_kernel.c tests/old_kernel.h
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) $< -o $@
 
+# doc/developers/protocol.md, from the tables of protocol/.
+$(BUILD)/protocol_page: $(BUILD)/tests/lint/protocol_page.o $(SHARED)
+	$(LINK) -ldl -lqb
+protocol-page: $(BUILD)/protocol_page
+	$(Q)$< >$(BUILD)/protocol.md && cp $(BUILD)/protocol.md doc/developers/protocol.md
+
 # Stands in for the keeper where an agent is tried without corosync.
 $(BUILD)/keeper_double: $(BUILD)/tests/agent/keeper_double.o $(SHARED)
 	$(LINK) -ldl -lqb
@@ -203,10 +209,10 @@ UNIT_UNSANITIZED = $(patsubst %,$(BUILD)/%cases,$(dir $(shell grep -l __SANITIZE
 # The last release comes first, because its packaging uses only one core.
 check-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) WERROR=1 last-release all lab sanitized-programs \
-	    $(addprefix $(BUILD)/,sim votesim electorsim regionsim leasesim keepersim keeper_double old-kernel later/gausshad) \
+	    $(addprefix $(BUILD)/,sim votesim electorsim regionsim leasesim keepersim keeper_double old-kernel protocol_page later/gausshad) \
 	    $(UNIT_UNSANITIZED)
 sanitized-programs:
 	$(Q)$(MAKE) $(IN_PARALLEL) SAN=1 unit build-san/vip
 
-.PHONY: double lab released unit test dashboard-plot fuzzers \
+.PHONY: double lab released unit test dashboard-plot protocol-page fuzzers \
         last-release check-programs sanitized-programs

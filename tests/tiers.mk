@@ -42,11 +42,11 @@ check: deps-check
 	$(Q)$(TOGETHER) --tier=quick --tier=smoke
 
 lint: deps-lint
-	$(Q)$(MAKE) $(IN_PARALLEL) all
+	$(Q)$(MAKE) $(IN_PARALLEL) all $(BUILD)/protocol_page
 	$(Q)$(TOGETHER) tests/lint
 
 lint-quick:
-	$(Q)$(MAKE) $(IN_PARALLEL) all
+	$(Q)$(MAKE) $(IN_PARALLEL) all $(BUILD)/protocol_page
 	$(Q)$(TOGETHER) tests/lint --tier=quick
 
 # Each fuzzer runs FOR seconds, or with FOR=seeded on a fixed series of inputs.

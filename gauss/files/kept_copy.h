@@ -13,10 +13,11 @@
 #define GAUSS_FILES_KEPT_COPY_H
 
 #include "protocol/files.h"
-#include "protocol/properties.h"
 #include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
+
+#include "protocol/properties.h"
 
 struct instance;
 struct why;

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "links/path_probes.h"
 
-#include "protocol/messages.h"
 #include <stdlib.h>
 #include <string.h>
+
+#include "protocol/messages.h"
 
 #define SIGNED_BYTES (PROBE_MESSAGE_BYTES - SHA256_BYTES)
 

@@ -28,6 +28,7 @@ RULES = {
     "identifiers use no retired word": "structure.py words",
     "a type's name is defined once": "structure.py types",
     "the maps name only what exists": "map.sh",
+    "the page on the protocol is current": "protocol.sh",
     "the page on a failover matches the code": "diagrams.py",
     "pages quote and link to what there is": "quotes.py",
     "every user page has a matching Chinese page": "languages.py",

@@ -10,8 +10,9 @@
 #include "keeper/services/group/connection.h"
 #include "keeper/services/group/report.h"
 #include "keeper/services/store/history.h"
-#include "protocol/messages.h"
 #include <stdbool.h>
+
+#include "protocol/messages.h"
 
 struct database;
 
