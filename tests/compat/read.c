@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * read - prints what a release's own code reads from a file, a line for each
- * file.  test_inputs.py builds it with each release, and sets RELEASE to 408
- * for 0.4.8.
+ * file.  test_inputs.py builds it with each release, and sets RELEASE to 800
+ * for 0.8.0.
  * usage: read KIND FILE...; exits with 2 if the release reads no such file
  */
 #include <inttypes.h>
@@ -11,7 +11,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#if RELEASE > 700
 #include "cli/check/check_corosync.h"
 #include "cli/check/check_host.h"
 #include "cli/check/logind.h"
@@ -26,10 +25,6 @@
 #include "gauss/settings/hba.h"
 #include "gauss/settings/replconninfo.h"
 #include "lib/why.h"
-#define DATA(instance) (instance)
-#else
-#include "released_readers.h"
-#endif
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 #define NOBODY       65534
@@ -46,8 +41,8 @@ print_settings(const char *const names[], unsigned n)
 
 	for (unsigned i = 0; i < n; i++) {
 		setting = (struct conf_setting){ .name = names[i] };
-		if (conf_file_read(DATA(&data), strrchr(path, '/') + 1,
-			&setting, 1, &why) &&
+		if (conf_file_read(
+			&data, strrchr(path, '/') + 1, &setting, 1, &why) &&
 		    setting.found)
 			printf(" %s=%s", names[i], setting.value);
 	}
@@ -129,12 +124,11 @@ read_sbd(void)
 	printf(" %u", corosync_parse_sbd_timeout_s(text));
 }
 
-#if RELEASE >= 408
 /* gaussha check warns of a file that openGauss would refuse. */
 static void
 judge_postgresql(void)
 {
-	if (conf_file_is_accepted(DATA(&data), "postgresql.conf", &why))
+	if (conf_file_is_accepted(&data, "postgresql.conf", &why))
 		printf(" valid");
 }
 
@@ -193,9 +187,7 @@ read_crontab(void)
 	if (adopt_managers_is_in_crontab(text))
 		printf(" starts");
 }
-#endif
 
-#if RELEASE >= 500
 static void
 read_password(void)
 {
@@ -220,7 +212,6 @@ read_fstab(void)
 	if (file_system_find_unmounted(path, "/no such disk/db", mount))
 		printf(" %s", mount);
 }
-#endif
 
 static const struct {
 	const char *kind;
@@ -231,19 +222,15 @@ static const struct {
 	{ "pg_hba.conf", read_hba },
 	{ "corosync.conf", read_corosync },
 	{ "sbd", read_sbd },
-#if RELEASE >= 408
 	{ "valid/postgresql.conf", judge_postgresql },
 	{ "valid/pg_hba.conf", judge_hba },
 	{ "envfile", read_environment },
 	{ "limits.conf", read_limits },
 	{ "logind.conf", read_logind },
 	{ "crontab", read_crontab },
-#endif
-#if RELEASE >= 500
 	{ "password", read_password },
 	{ "profile", read_profile },
 	{ "fstab", read_fstab },
-#endif
 };
 
 static bool

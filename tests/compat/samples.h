@@ -956,6 +956,51 @@ repeat_param(const unsigned char *bytes, size_t n, unsigned char *buf)
 	return put_param(zones.value, buf);
 }
 
+/* With the fields of 0.8.0 and 0.9.0. */
+static size_t
+write_tls_report(unsigned char *buf)
+{
+	const struct report report = { .name = "n2",
+		.has_more = true,
+		.trouble = { 2, true, 1, true, 5, 900, 400 },
+		.examines_files = true,
+		.wanted_source = 3,
+		.rebuild_error = { 1, "the disk is full" },
+		.wal_test = { true, 7, 7, WAL_TEST_STEP_OVER, 5 },
+		.is_requested = true,
+		.survey.wal_files = 40,
+		.has_saved_rows = true,
+		.tls = { .validity = 1, .days_left = 20, .plain_line = 93 } };
+
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_REPORT, &report);
+}
+
+static size_t
+write_detailed_promotion(unsigned char *buf)
+{
+	struct promotion_entry entry = sample_promotions[1];
+
+	entry.details = (struct promotion_details){ HISTORY_WITHIN_LAG,
+		{ 8192, 1500 }, { "n3", 1 } };
+	return MESSAGE_PUT(buf, SAMPLE_MAX, "db", PACKET_PROMOTION, &entry);
+}
+
+static size_t
+write_entitled_peer_message(unsigned char *buf)
+{
+	const struct peer_message message = { .sender = 1,
+		.epoch = 77,
+		.way = PEER_MESSAGE_DIRECT,
+		.installation = 10,
+		.is_entitled = true,
+		.knows_declaration = true,
+		.uses_switch = true };
+	uint8_t key[SHA256_BYTES];
+
+	peer_message_key("secret", 6, key);
+	return MESSAGE_SIGN(buf, SAMPLE_MAX, key, PACKET_VOTE, &message);
+}
+
 static const struct sample samples[] = {
 	{ "greeting.packet", write_greeting, repeat_packet },
 	{ "promise.packet", write_promise, repeat_packet },
@@ -1054,6 +1099,11 @@ static const struct sample samples[] = {
 	    repeat_backup_options },
 	{ "backup-proving.property", write_backup_proving,
 	    repeat_backup_proving },
+	{ "tls-report.packet", write_tls_report, repeat_packet },
+	{ "detailed-promotion.packet", write_detailed_promotion,
+	    repeat_packet },
+	{ "entitled-witness.packet", write_entitled_peer_message,
+	    repeat_peer_message },
 };
 
 #define SAMPLES_COUNT (sizeof(samples) / sizeof(samples[0]))

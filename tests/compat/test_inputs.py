@@ -132,7 +132,7 @@ class Programs(Case):
             self.assertEqual([name for name, plan in zip(names, read[TREE])
                               if plan != read[TREE][0]], ["no signs"])
 
-    def test_the_values_of_node_conf_keep_their_plans_and_notes(self):
+    def test_the_values_of_node_conf_keep_their_plans(self):
         texts = [inputs.PAIR.replace(old, new, 1) for old, new in inputs.VALUES]
         self.assertNotIn(inputs.PAIR, texts)
         scripts = self.scripts([write(self.top, {"node.conf": text.encode(errors="surrogateescape")})
@@ -143,22 +143,10 @@ class Programs(Case):
             with self.subTest(value=value):
                 self.assertTrue(accepted and now, (accepted, now))
                 for release in accepted:
-                    self.assert_same_plan(release, value, scripts[release][i], now)
-
-    def assert_same_plan(self, release, value, then, now):
-        changed = meaning_of_plan(then) ^ meaning_of_plan(now)
-        # The other releases dropped characters of the name without a note, so that
-        # different clusters could get the same one.
-        if value.startswith("ha_name=") and release in ("0.1.0", "0.5.0"):
-            changed = {word for word in changed if not word.startswith("cluster ")}
-        self.assertEqual(changed, set(), release)
-        if release == "0.4.8":
-            notes = [note for note in re.findall(r"(?m)^# Note: .*", now)
-                     if "there is no cluster" not in note and " is assumed " not in note]
-            self.assertEqual(len(notes), len(re.findall(r"(?m)^# - ", then)))
+                    self.assertEqual(meaning_of_plan(scripts[release][i]), meaning_of_plan(now), release)
 
     def test_corosync_conf_names_the_nodes(self):
-        # 0.1.0 found nodes in these, but Corosync does not start with them.
+        # Corosync does not start with these.
         invalid = ("byte order mark", "byte order mark and CRLF", "full-width comments")
         names, contents = zip(*(one for one in inputs.saved(inputs.COROSYNC)
                                 if one[0] not in invalid))

@@ -16,7 +16,6 @@ from tests.harness.story import run_steps
 
 pytestmark = pytest.mark.rotating
 
-ROSTER = "/var/lib/gaussha/roster"
 RULE = "host all app 10.5.0.0/16 sha256"
 REJECTED = "is void|earlier membership|taken out of the cluster|unreadable message"
 
@@ -44,26 +43,13 @@ class Case(unittest.TestCase):
         self.judge(fault)
         self.stage.wait_one_view()
 
-    def identities(self, node):
-        """The cluster and the installation, which follow the header of the node's roster."""
-        self.stage.wait(lambda: self.lab.exec_(node, "test", "-s", ROSTER).returncode == 0, 30,
-                        f"{node} has a roster")
-        said = self.lab.exec_(node, "od", "-An", "-j80", "-N12", "-tu4", ROSTER, check=True).stdout
-        cluster, _, installation = map(int, said.split())
-        return cluster, installation
-
     def upgrade_last_node(self):
-        """Only this gives the cluster its identity.  The primary and all records stay."""
+        """The primary and all records stay."""
         stage = self.stage
         last, = (node for node in stage.names if stage.versions[node] != CURRENT)
-        self.assertEqual({self.identities(node)[0] for node in stage.names if node != last}, {0})
         primary = stage.need_primary()
         server = stage.postmaster(primary)
         self.change(last, CURRENT)
-        stage.wait(lambda: all(self.identities(node)[0] for node in stage.names), 30,
-                   "the cluster has an identity")
-        clusters, installations = map(set, zip(*map(self.identities, stage.names)))
-        self.assertEqual((len(clusters), len(installations)), (1, stage.count))
         self.assertEqual((stage.need_primary(), stage.postmaster(primary)), (primary, server))
         self.assertEqual([line for line in self.lab.logs() if re.search(REJECTED, line)], [])
 
@@ -121,16 +107,9 @@ class Faults(Case):
         self.go_to(self.stage.begun_with, [self.kill], [self.cut_power])
 
 
-class WithCommands(Mixed):
-    """The first release that runs commands for other nodes, and the last without identities."""
-
-    def __init__(self, nodes):
-        super().__init__(nodes=nodes, version="0.6.0")
-
-
 @pytest.mark.rotating
 class Commands(Case):
-    STAGE, CHANGING = WithCommands, ("n2",)
+    CHANGING = ("n2",)
 
     def gaussha(self, node, *words, check=True):
         return self.lab.exec_(node, "gaussha", *words, timeout=300, check=check)
@@ -155,12 +134,9 @@ class Commands(Case):
         run_steps(self, self.stage.wait_whole)
 
     def step_both_releases_change_what_the_new_one_shows(self):
-        self.assertIn("n2 has the default", self.apply("n1", "set", "archive_timeout=7min"))
-        self.apply("n1", "set", "archive_command=true %41")
-        shown = self.stdout("n2", "set", "archive_command")
-        self.assertIn("n2 runs with", shown)
-        self.assertIn("n3 has 'true %41' in postgresql.conf; its GaussHA 0.6.0", shown)
-        self.assertIn("n3 has '7min'", self.apply("n2", "set", "--default", "archive_timeout"))
+        self.apply("n1", "set", "archive_timeout=7min")
+        self.wait_value("archive_timeout", "7min")
+        self.apply("n2", "set", "--default", "archive_timeout")
         self.wait_value("archive_timeout", "0")
 
         self.apply("n2", "hba", "add", RULE)
@@ -169,40 +145,17 @@ class Commands(Case):
         for node in "n1", "n2":
             self.assertNotIn("--apply", self.stdout(node, "switchover", "--dry-run"))
 
-        plan = self.stdout("n2", "restart", "--dry-run")
-        self.assertIn("n2 needs no restart", plan)
-        self.assertIn("n3 may need a restart", plan)
-
     def step_each_release_carries_out_the_commands_of_the_other(self):
-        stage = self.stage
         for node, value in ("n1", "13MB"), ("n2", "14MB"):
             self.assertRegex(self.output(node, "check", check=False), r"checked: n\d, n\d, n\d\n")
             self.apply(node, "set", f"work_mem={value}")
             self.wait_value("work_mem", value)
-        stage.wait(stage.all_standbys_count, FAILOVER_S, "both standbys are waited for")
-        stage.wait(stage.all_have_scores, FAILOVER_S, "both standbys may be promoted")
-        if stage.need_primary() == "n2":
-            self.judge(stage.switchover("n1"))
-            stage.wait_whole()
-            stage.wait(stage.all_have_scores, FAILOVER_S, "n2 may be promoted")
-        self.assertIn("could not be searched for them: its GaussHA 0.6.0 does not have this command",
-                      self.output("n2", "switchover", "--to", "n2"))
 
-    def step_commands_with_an_envelope_fall_back_to_the_formats_before_it(self):
+    def step_each_release_reads_the_replies_of_the_other(self):
         for node, seconds in ("n1", "9"), ("n2", "12"):
             self.assertIn(f"now tolerates stalls of {seconds} s", self.apply(node, "tolerate", seconds))
             said = self.output(node, "upgrade", check=False)
             self.assertEqual(re.findall(r"openGauss on (n\d): \d", said), self.stage.names, said)
-
-
-class Earlier(Mixed):
-    def __init__(self, nodes):
-        super().__init__(nodes=nodes, version="0.4.8")
-
-
-class Skipping(Faults):
-    """A site need not install the releases in between."""
-    STAGE = Earlier
 
 
 class ByProof(Mixed):
@@ -237,7 +190,7 @@ class Fencing(Case):
             stage.power_on(target)
 
 
-class MixedPair(WithCommands):
+class MixedPair(Mixed):
     """sync_least=0: a node that is alone, and may act, goes on alone."""
     more = {"quorum": pairs.device()}
 

@@ -19,10 +19,8 @@ LONG_S = 400
 
 
 class Backups(unittest.TestCase):
-    VERSION = "0.8.0"
-
     def setUp(self):
-        self.stage = Mixed(version=self.VERSION)
+        self.stage = Mixed()
         self.lab = self.stage.lab
         self.addCleanup(self.lab.down)
         self.stage.set_up()
@@ -99,17 +97,9 @@ class Backups(unittest.TestCase):
         self.upgrade(second)
         self.assertIn(f"node={third}\n", self.shell(f"cat {STORAGE}/archive/.gaussha-owner"))
 
-    def step_a_backup_without_its_tablespace_is_marked(self):
+    def step_the_backups_have_their_tablespace(self):
         backups = json.loads(self.shell("gaussha backup list --json"))["backups"]
-        self.assertEqual([one["lacks_tablespace"] for one in backups[:2]], [False, self.VERSION == "0.7.0"])
-
-    def step_check_names_the_command_that_limits_the_age_of_commits(self):
-        if self.VERSION != "0.7.0":
-            return  # later releases set the limit
-        said = " ".join(self.shell("gaussha check --local", check=False).split())
-        self.assertIn("archive_timeout is 0", said)
-        self.shell(re.search(rf"gaussha backup setup {STORAGE} --db db", said)[0] + " --yes")
-        self.assertEqual(self.sql("show archive_timeout"), "5min")
+        self.assertEqual([one["lacks_tablespace"] for one in backups[:2]], [False, False])
 
     def step_the_stand_in_drops_the_tablespace(self):
         """Its directory there has no node name, so a restore cannot set it aside."""
@@ -124,7 +114,3 @@ class Backups(unittest.TestCase):
         self.shell(f"gaussha restore --to '{self.target}' --yes --timeout {LONG_S}")
         self.assertEqual(self.sql("select i from orders"), "1")
         self.archive(6)
-
-
-class OlderBackups(Backups):
-    VERSION = "0.7.0"

@@ -5,7 +5,7 @@ import concurrent.futures
 import glob
 
 from tests.harness import database
-from tests.harness.stage import CHECKOUT, Fault, Stage, now_ms, without
+from tests.harness.stage import CHECKOUT, Fault, Stage, now_ms
 
 # A node's /usr and /lib are the host's and read-only.  Here they become its own,
 # and without the policy that keeps a package from starting anything.  man-db is told
@@ -48,21 +48,8 @@ class Mixed(Stage):
         super().__init__(name, nodes)
         self.versions = {}
 
-    def taught(self, name):
-        """Releases before 0.5.0 have no packet filter."""
-        argv = super().taught(name)
-        has_filter = releases().index(self.begun_with) >= releases().index("0.5.0")
-        return argv if has_filter else without(argv, "local_access")
-
     def released_root(self):
         return f"{CHECKOUT}/build/released/{self.begun_with}/root"
-
-    def create_resources(self):
-        """With the choice without which this release's package refuses the upgrade."""
-        super().create_resources()
-        if releases().index(self.begun_with) < releases().index("0.5.0"):
-            self.lab.exec_(self.names[0], "pcs", "resource", "update", "db", "local_access=all",
-                           "replication_access=all", "--force", check=True)
 
     def start_lab(self):
         self.lab.down()
@@ -70,7 +57,6 @@ class Mixed(Stage):
                     root=self.released_root(), **self.more)
 
     def make_database(self):
-        """0.1.0 starts none that openGauss's installer made."""
         super().make_database()
         for node in self.names:
             self.lab.exec_(node, "rm", "-f", database.LISTED, check=True)

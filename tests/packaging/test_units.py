@@ -7,7 +7,6 @@ import os
 import re
 import shutil
 import subprocess
-import tarfile
 import tempfile
 import unittest
 
@@ -115,11 +114,10 @@ print(max(map(min, took, took[1:], took[2:])))
 """
 
 
-def released(path):
-    """A file of release 0.4.8."""
-    with tarfile.open(f"{CHECKOUT}/tests/compat/0.4.8/source.tar.xz") as sources:
-        name, = (name for name in sources.getnames() if name.endswith(f"/{path}"))
-        return sources.extractfile(name).read().decode()
+def released(name):
+    """A unit of release 0.4.8."""
+    with open(f"{CHECKOUT}/tests/compat/0.4.8/{name}", encoding="utf-8") as file:
+        return file.read()
 
 
 class Units(unittest.TestCase):
@@ -417,7 +415,7 @@ class Units(unittest.TestCase):
                                 SOCKET).strip().rpartition("/")[0]
         self.machine.do("rm", f"{place}/{HEALTH}")
         for name in (SOCKET, "gaussha-health@.service"):
-            text = released(f"packaging/systemd/{name}").replace("@BINDIR@", "/usr/bin")
+            text = released(name).replace("@BINDIR@", "/usr/bin")
             self.machine.write(f"{place}/{name}", text)
         self.machine.write(f"/etc/systemd/system/{SOCKET}.d/override.conf",
                            "[Socket]\nListenStream=\nListenStream=127.0.0.1:8009\n")

@@ -9,7 +9,6 @@ import pytest
 
 from tests.harness import speed
 from tests.harness.crowd import PORT, Crowd, Program, Server
-from tests.harness.mixed import CURRENT, Mixed
 from tests.harness.pair_stage import PairStage
 from tests.harness.stage import FAILOVER_S, VIP, Stage
 from tests.harness.story import run_steps
@@ -184,20 +183,3 @@ class Pair(Case):
         local = self.start(Crowd, self.standby, VIP, 5)
         self.await_listed([self.standby], 10005)
         self.check_ends(self.lab.power_off, self.primary, self.crowd, local)
-
-
-@pytest.mark.release
-class BesideAnOlderKeeper(Case):
-    def test_upgraded_nodes_share_their_connections_and_the_other_is_not_disturbed(self):
-        stage = self.use(Mixed(version="0.6.0"))
-        stage.set_up()
-        old = stage.need_primary()
-        upgraded, older = self.others(old)
-        stage.update_database(f"promoted_last={older}")
-        for node in old, upgraded:
-            stage.install(node, CURRENT)
-            stage.wait_one_view()
-        self.assertEqual(self.await_ready(), old)
-        self.check_ends(self.lab.power_off, old, self.connect([upgraded]))
-        self.assertEqual(self.count_listed(older), -1)
-        self.assertNotIn("unreadable message", "".join(self.lab.logs([older])))

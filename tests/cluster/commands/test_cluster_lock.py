@@ -95,12 +95,12 @@ class Lock(Commands, unittest.TestCase):
 @pytest.mark.release
 class BesideFormerRelease(Commands, unittest.TestCase):
     def test_commands_of_both_releases_exclude_each_other(self):
-        stage = self.enterContext(Mixed(version="0.6.0"))
+        stage = self.enterContext(Mixed())
         self.lab = stage.lab
         stage.set_up(changing=["n1"])
         stage.install("n1", CURRENT)
         stage.wait_one_view()
         with self.asking("n2", *TOLERATE, "--apply"):
-            self.assertIn("another gaussha command runs on n2", self.refusal("n1", *UNDO))
+            self.assertIn("on n2", self.refusal("n1", *UNDO))
         with self.asking("n1", *UNDO):
             self.assertIn("on n1", self.refusal("n2", *TOLERATE, "--apply", "--yes"))

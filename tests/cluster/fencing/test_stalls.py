@@ -8,7 +8,6 @@ import pytest
 
 from tests.harness import pairs, speed
 from tests.harness.leased import Leased
-from tests.harness.mixed import CURRENT, Mixed
 from tests.harness.proven import Guarded
 from tests.harness.stage import now_ms
 
@@ -33,14 +32,6 @@ class Tolerant(Guarded):
     def taught(self, name):
         commands = super().taught(name)
         return pairs.with_parameters(commands, "sync_least=0") if self.count == 2 else commands
-
-
-class TolerantMixed(Mixed, Tolerant):
-    fence = False
-
-    def __init__(self, nodes):
-        super().__init__(nodes=nodes, version="0.5.0")
-        self.more = self.options()
 
 
 class Faults(Leased):
@@ -159,38 +150,3 @@ class Pair(Three):
         self.stage.wait_answer(now_ms(), 60)
         self.lab.power_off(self.primary)
         self.judge("Corosync hangs", lambda new: new != self.primary)
-
-
-class ThreeBesideAnOldRelease(Faults):
-    STAGE = TolerantMixed
-
-    def assert_check_spares_the_primary(self):
-        """0.5.0 is the last release that runs no commands for other nodes."""
-        said = self.lab.exec_(self.standbys[0], "gaussha", "check", timeout=300).stdout
-        self.assertIn(f"checked: {', '.join(self.standbys)}\n", said)
-        self.assertIn(f"{self.primary} was not checked: it runs GaussHA 0.5.0", said)
-        self.assertNotIn("unreadable message", "".join(self.lab.logs([self.primary])))
-
-    def test_an_old_primary_is_not_checked_and_its_longer_lease_is_honoured(self):
-        for node in self.standbys:
-            self.stage.install(node, CURRENT)
-            self.stage.wait_one_view()
-        self.assert_check_spares_the_primary()
-        # Until then the restarted keepers would wait for any node.
-        self.assert_lives_for(8)
-        self.begun = now_ms()
-        self.lab.cut(self.primary)
-        # T_wait of 0.5.0, less a beat.
-        self.assertGreater(self.assert_replaced("old primary isolated"), 5.5)
-
-
-class PairBesideAnOldRelease(Faults):
-    NODES, STAGE = 2, TolerantMixed
-
-    def test_an_upgraded_standby_waits_for_the_lease_of_its_old_primary(self):
-        self.stage.install(self.standbys[0], CURRENT)
-        self.stage.wait_one_view()
-        self.assert_lives_for(8)
-        self.begun = now_ms()
-        self.lab.power_off(self.primary)
-        self.assertGreater(self.assert_replaced("old primary off"), 7.8)

@@ -62,25 +62,25 @@ is_since(const char *version)
 	return IS_GE(strverscmp(strrchr(release, '/') + 1, version), 0);
 }
 
-/* Its samples are the first ones of the list. */
+/* A release has no sample of what came after it. Of those before 0.8.0 only the
+ * files are kept. */
 static size_t
-count_samples(void)
+least_samples(void)
 {
-	size_t n = 0;
-
-	while (n < SAMPLES_COUNT && read_file(release, samples[n].name) > 0)
-		n++;
-	CHECK_GE(n, is_since("0.6.0")   ? 61
-		    : is_since("0.5.0") ? 46
-		    : is_since("0.4.8") ? 26
-					: 19);
-	return n;
+	return is_since("0.8.0")   ? 90
+	       : is_since("0.7.0") ? 33
+	       : is_since("0.6.0") ? 21
+	       : is_since("0.5.0") ? 13
+	       : is_since("0.4.8") ? 5
+				   : 4;
 }
 
 static void
 check_samples(void)
 {
-	for (size_t i = 0, count = count_samples(); i < count; i++) {
+	size_t nfound = 0;
+
+	for (size_t i = 0; i < SAMPLES_COUNT; i++) {
 		const struct sample *sample = &samples[i];
 		size_t n = read_file(release, sample->name);
 		bool is_read = n > 0 && sample->repeat(bytes, n, buf) == n &&
@@ -88,11 +88,15 @@ check_samples(void)
 		bool is_written =
 		    sample->write(buf) == n && memcmp(bytes, buf, n) == 0;
 
+		if (n == 0)
+			continue;
+		nfound++;
 		if (!is_read || !is_written)
 			printf("%s/%s: %s\n", release, sample->name,
 			    is_read ? "is written otherwise" : "is not read");
 		CHECK(is_read && is_written);
 	}
+	CHECK_GE(nfound, least_samples());
 }
 
 static void
