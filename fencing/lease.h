@@ -310,8 +310,7 @@ bool lease_all_reported(
  * through corosync. The receiver still waits for a lease that was requested by
  * a direct message (see below), because that request may be newer.
  *
- * The message is a lease_echo for the holder itself, with left_ms 0. GaussHA
- * versions before 0.5.0 ignore it, and wait for the expiry.
+ * The message is a lease_echo for the holder itself, with left_ms 0.
  */
 
 /*

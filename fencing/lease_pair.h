@@ -20,7 +20,7 @@
  * other node has stopped.
  *
  * A beat announces the sender's limit and repeats the receiver's, in an entry
- * for node 0, which older GaussHA versions ignore. A shorter limit applies at
+ * for node 0. A shorter limit applies at
  * once, a longer one when the other node has repeated it.
  *
  * Pure.

@@ -12,10 +12,8 @@
  * changes. The rest of a packet with another version is not read.
  *
  * A newer GaussHA version may append data to a kind of packet. Older versions
- * skip that data, except 0.1.0, which drops the packet. So new data is omitted
- * while a keeper of 0.1.0 is a member, and in files that 0.1.0 would need after
- * a downgrade. Data that older versions must not ignore needs a new kind or
- * version.
+ * skip that data. Data that they must not ignore needs a new kind or version.
+ * A cluster mixes only with 0.8.0, but the files of every release are read.
  */
 #ifndef LIB_WIRE_H
 #define LIB_WIRE_H
@@ -59,9 +57,8 @@ void wire_put_text(struct wire_out *out, const char *text);
 void wire_get_text(struct wire_in *in, char *ret_text, size_t size);
 
 /*
- * A block is a length followed by that much data. A block that follows the data
- * known to GaussHA 0.1.0 may be missing from a packet, or a newer version may
- * have appended data to it. Missing data reads as zeros.
+ * A block is a length followed by that much data. It may be missing from the
+ * end of a packet, and a newer version may have appended data to it.
  */
 size_t wire_begin_block(struct wire_out *out);
 void wire_end_block(struct wire_out *out, size_t at);

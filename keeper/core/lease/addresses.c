@@ -21,11 +21,7 @@
 #include "lib/why.h"
 #include "protocol/files.h"
 
-/*
- * The file with this name has a line "ADDRESS DATABASE" for each virtual IP. It
- * is separate from RUN_FILE_ADDRESSES, whose format older GaussHA versions must
- * still read.
- */
+/* RUN_FILE_ADDRESS_OWNERS has a line "ADDRESS DATABASE" for each virtual IP. */
 #define DATABASES_BYTES                                                        \
 	(ADDRESSES_MAX * (ADDRESS_MAX + ADDRESS_DATABASE_MAX) + 1)
 #define DROP_MS 5000

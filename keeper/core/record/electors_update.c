@@ -82,11 +82,7 @@ gather_facts(const struct attendance *attendance, const struct view *view,
 		ret_facts->electors = ret_facts->listed;
 }
 
-/*
- * Electors can be used only if each node has one vote and a keeper that
- * supports them. An older keeper would need a majority of all nodes when it
- * returns, and would prevent a view.
- */
+/* Electors can be used only if each node has one vote, and has reported. */
 static bool
 may_use_electors(const struct database *database)
 {
@@ -97,7 +93,7 @@ may_use_electors(const struct database *database)
 		    peers_get(&database->peers, verdict->voters[i].node);
 
 		if (verdict->voters[i].votes != 1 || peer == NULL ||
-		    !peer->report.knows_electors)
+		    !peer->has_report)
 			return false;
 	}
 	return !verdict->has_device;

@@ -12,9 +12,6 @@
  * previous one.
  *
  * allowed <-> paused, leases required <-> paused, leases not required
- *
- * Releases before 0.5 know only the two outer states, and leave record.marks
- * unchanged.
  */
 #ifndef KEEPER_CORE_RECORD_PAUSE_H
 #define KEEPER_CORE_RECORD_PAUSE_H

@@ -41,8 +41,7 @@ struct region_facts {
 	struct region other;
 	bool other_is_taking_over, other_is_paused;
 	/*
-	 * The other region does not know whether this one has taken over. A
-	 * region that runs GaussHA 0.5.0 never reports this.
+	 * The other region does not know whether this one has taken over.
 	 */
 	bool other_is_unconfirmed;
 	/*

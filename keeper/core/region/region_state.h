@@ -38,7 +38,6 @@ enum report_region {
 	REPORT_REGION_CASCADE = 4,
 	/* The node has removed its promotion score for a switch of regions. */
 	REPORT_REGION_GIVES_WAY = 8,
-	/* The bits below exist since release 0.6.0. */
 	/*
 	 * The keeper has verified the signature of a notice, in which the other
 	 * region publishes its state.

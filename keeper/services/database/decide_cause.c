@@ -151,7 +151,6 @@ decide_cause(const struct cause_facts *facts, char ret_cause[HISTORY_CAUSE_MAX])
 	if (cause_in_node(facts, ret_cause) ||
 	    cause_in_database(facts, ret_cause))
 		return true;
-	/* A keeper before 0.7.0 reports no ending. */
 	if (facts->departure == DEPARTURE_NODE)
 		return CAUSE(HISTORY_ABSENT, facts->name);
 	return !facts->has_seen_primary && facts->others == ENDING_RESET &&

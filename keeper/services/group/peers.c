@@ -105,31 +105,6 @@ peers_regroup(struct peers *peers, const uint32_t nodes[], unsigned n)
 		add_member(peers, nodes[i]);
 }
 
-/* Returns the index of the node whose database has this name, or npeers. */
-static unsigned
-find_standby(const struct peers *peers, const char *application_name)
-{
-	unsigned i = 0;
-
-	while (i < peers->npeers &&
-	       (!peers->peer[i].has_report ||
-		   strcasecmp(peers->peer[i].report.application_name,
-		       application_name) != 0))
-		i++;
-	return i;
-}
-
-static void
-note_replay(
-    struct peer *peer, struct lsn replayed, struct lsn end, struct moment now)
-{
-	struct replay_sample sample = { replayed, end,
-		.is_held = peer->report.survey.is_replay_paused ||
-			   peer->report.obstacles.reader[0] != '\0' };
-
-	wal_replay_note(&peer->replay, &sample, now);
-}
-
 /*
  * Tracks a standby's replay from its own report. A standby that has not
  * streamed since its start knows the end of its WAL only after replay.
@@ -140,31 +115,15 @@ note_own_replay(struct peer *peer, struct moment now)
 	const struct report *report = &peer->report;
 	bool has_end = report->receiving || report->replayed_all ||
 		       lsn_cmp(report->lsn, report->replayed) > 0;
+	struct replay_sample sample = { report->replayed,
+		has_end ? report->lsn : (struct lsn){ 0 },
+		.is_held = report->survey.is_replay_paused ||
+			   report->obstacles.reader[0] != '\0' };
 
 	if (report->replayed.bytes != 0)
-		note_replay(peer, report->replayed,
-		    has_end ? report->lsn : (struct lsn){ 0 }, now);
+		wal_replay_note(&peer->replay, &sample, now);
 	else if (!report->running || (report->answered && !report->receiving))
 		peer->replay = (struct replay_progress){ 0 };
-}
-
-/*
- * A standby with a keeper before 0.7.0 does not report its replay position, so
- * take that position from the primary's report.
- */
-static void
-note_older_standbys(
-    struct peers *peers, const struct report *primary, struct moment now)
-{
-	for (unsigned i = 0; i < primary->nsenders; i++) {
-		const struct report_sender *standby = &primary->senders[i];
-		unsigned at = find_standby(peers, standby->name);
-
-		if (at < peers->npeers && peers->peer[at].report.receiving &&
-		    peers->peer[at].report.replayed.bytes == 0)
-			note_replay(&peers->peer[at], standby->replayed,
-			    standby->flushed, now);
-	}
 }
 
 /*
@@ -216,7 +175,6 @@ peers_post(struct peers *peers, const struct report *report, struct moment now)
 	peer->has_run |= report->running;
 	wal_rate_note(&peer->rate, report->lsn, now);
 	note_own_replay(peer, now);
-	note_older_standbys(peers, report, now);
 	note_lack(peers, now);
 	return true;
 }
@@ -386,9 +344,12 @@ peers_is_near(
 const struct peer *
 peers_sender(const struct peers *peers, const struct sender *sender)
 {
-	unsigned at = find_standby(peers, sender->name);
-
-	return at < peers->npeers ? &peers->peer[at] : NULL;
+	for (unsigned i = 0; i < peers->npeers; i++)
+		if (peers->peer[i].has_report &&
+		    strcasecmp(peers->peer[i].report.application_name,
+			sender->name) == 0)
+			return &peers->peer[i];
+	return NULL;
 }
 
 static const struct peers *named;

@@ -4,8 +4,7 @@
  * other one: its fields, its text for gauss/sessions/notice.h, and its
  * signature. Pure.
  *
- * Format 2 is format 1 with further tokens, which release 0.5.0 ignores. A
- * signature may follow them.
+ * Format 2 is format 1 with further tokens. A signature may follow them.
  */
 #ifndef KEEPER_SERVICES_GROUP_REGION_NOTICE_H
 #define KEEPER_SERVICES_GROUP_REGION_NOTICE_H
@@ -42,7 +41,7 @@ struct region_notice {
 	bool is_taking_over; /* a takeover is requested, but not recorded yet */
 	/*
 	 * The region leads, but waits to learn that the other has not taken
-	 * over. GaussHA 0.5.0 never sets this.
+	 * over.
 	 */
 	bool is_unconfirmed;
 	bool is_paused; /* the region's promotions are paused */

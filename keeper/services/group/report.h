@@ -303,38 +303,31 @@ struct report {
 	unsigned task;
 	int64_t began; /* start of its server, in microseconds */
 	struct survey survey;
+	bool knows_electors; /* always set, because 0.8.0 tests it */
 	/*
-	 * The keeper supports a list of the nodes that count toward a majority
-	 * (electors.h); since 0.4.0.
-	 */
-	bool knows_electors;
-	/*
-	 * Committed rows may not be visible on this server yet: hot_standby.h;
-	 * since 0.4.2.
+	 * Committed rows may not be visible on this server yet: hot_standby.h.
 	 */
 	bool is_inconsistent;
 	/*
 	 * When this number changes to a value other than 0, all keepers read
-	 * their databases' files and settings at once (gauss/survey.h); since
-	 * 0.5.0.
+	 * their databases' files and settings at once (gauss/survey.h).
 	 */
 	unsigned survey_request;
-	struct access_state access; /* since 0.5.0 */
-	struct report_drain drain;  /* since 0.5.0 */
+	struct access_state access;
+	struct report_drain drain;
 	/*
 	 * max_lag_bytes is the resource's parameter, 0 if it is not set. If it
 	 * is set, a primary also sends lsn_age_ms, the time since its keeper
-	 * read lsn. Since 0.5.0.
+	 * read lsn.
 	 */
 	uint32_t max_lag_bytes, lsn_age_ms;
 	/*
-	 * This node's part in a pair of regions, as bits of enum report_region;
-	 * since 0.5.0.
+	 * This node's part in a pair of regions, as bits of enum report_region.
 	 */
 	unsigned region;
 	/*
 	 * The position up to which this node's WAL is known to be acknowledged:
-	 * own_data.h. This and the next fields exist since 0.6.0.
+	 * own_data.h.
 	 */
 	struct lsn acknowledged;
 	/*
@@ -349,28 +342,28 @@ struct report {
 	struct defect defect; /* why this node could not serve */
 	/* The mount point of the disk whose usage is in survey.used_percent. */
 	char fullest[DISK_USAGE_MOUNT_MAX];
-	struct survey_limits limits; /* since 0.7.0 */
+	struct survey_limits limits;
 	struct fallback fallback;
 	struct lsn replayed; /* of a standby; 0: not known */
 	/* What last ended this node's service (enum ending_kind). */
 	unsigned ending;
 	struct symptoms symptoms;
-	struct report_trouble trouble; /* since 0.8.0 */
-	/* The keeper examines its data files (file_watch.h); since 0.8.0. */
+	struct report_trouble trouble;
+	/* The keeper examines its data files (file_watch.h). */
 	bool examines_files;
 	struct examined_files files;
 	/* The node from which this standby is about to be rebuilt. */
 	uint32_t wanted_source;
 	struct rebuild_error rebuild_error;
 	struct report_wal_test wal_test;
-	/* A switchover or a forced promotion names this node; since 0.8.0. */
+	/* A switchover or a forced promotion names this node. */
 	bool is_requested;
 	/*
 	 * The server has shut down as a primary, and its unlogged tables keep
-	 * their rows if it is promoted next; since 0.9.0.
+	 * their rows if it is promoted next.
 	 */
 	bool has_saved_rows;
-	struct tls_risks tls; /* since 0.9.0 */
+	struct tls_risks tls;
 };
 
 /*

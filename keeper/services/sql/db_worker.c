@@ -135,11 +135,6 @@ check_answer(struct db_worker_answer *answer, size_t size)
 	    answer->operation > DB_WORKER_HOLD_WAL ||
 	    answer->outcome > DB_WORKER_FAILED || answer->pid < 0)
 		return false;
-	/*
-	 * An answer is shorter if it lacks the member "survey" and those after
-	 * it, or comes from a worker of an older GaussHA version: set the rest
-	 * to zero.
-	 */
 	memset((char *)answer + size, 0, sizeof(*answer) - size);
 	UNTRUSTED_END_TEXT(answer->why.text);
 	UNTRUSTED_END_TEXT(answer->notice);

@@ -10,14 +10,8 @@ struct db_worker_exec {
 	struct worker_exec_instance instance;
 	char node[DB_WORKER_NODE_MAX];
 	pid_t parent;
-	/*
-	 * The number of queries in a row that the server did not answer. A
-	 * keeper of GaussHA 0.1.0 does not send it.
-	 */
-	unsigned nsilent;
+	unsigned nsilent; /* queries in a row that the server did not answer */
 };
-
-#define DB_WORKER_EXEC_LEAST offsetof(struct db_worker_exec, nsilent)
 
 /*
  * Switches irrevocably to the user that owns the data directory, closes all

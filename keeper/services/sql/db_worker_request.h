@@ -242,7 +242,7 @@ struct db_worker_answer {
 		 * DB_WORKER_MARK: the end of the mark.
 		 */
 		struct lsn mark;
-		/* A standby's replay position; since 0.7.0. */
+		/* A standby's replay position. */
 		struct lsn replayed;
 	};
 	/*
@@ -252,7 +252,7 @@ struct db_worker_answer {
 	bool probe_waited;
 	bool has_resumed; /* REFUSE, FOLLOW: a paused replay was resumed */
 	/* DB_WORKER_REGION_ADMIT: replconninfo had no node of the other region.
-	 * Since 0.9.0. */
+	 */
 	bool is_unattached;
 	/* DB_WORKER_RENEW: the new id of the data directory's content. */
 	uint64_t incarnation;
@@ -278,25 +278,24 @@ struct db_worker_answer {
 	 */
 	char notice[WHY_MAX];
 	/*
-	 * Since 0.6.0: sessions whose queries block replay, and the sessions
+	 * Sessions whose queries block replay, and the sessions
 	 * that this operation has ended for that reason.
 	 */
 	struct readers suspects, ended;
 	/* With request->survey: the mount point of the fullest disk. */
 	char fullest[DISK_USAGE_MOUNT_MAX];
-	struct survey_limits limits;  /* with a survey; since 0.7.0 */
-	struct unread_clients unread; /* since 0.7.0 */
-	/* DB_WORKER_OBSERVE: the result of the last test login; since 0.7.0. */
+	struct survey_limits limits; /* with a survey */
+	struct unread_clients unread;
+	/* DB_WORKER_OBSERVE: the result of the last test login. */
 	struct login_result login;
 	/*
 	 * For DB_WORKER_OBSERVE with request->prove: when the last test login
-	 * began that got a reply. Since 0.8.0.
+	 * began that got a reply.
 	 */
 	struct moment logged_in_at;
 };
 
-/* The sizes of an answer in GaussHA versions before 0.3.0 and before 0.5.0. */
-#define DB_WORKER_ANSWER_LEAST    offsetof(struct db_worker_answer, survey)
-#define DB_WORKER_ANSWER_SURVEYED offsetof(struct db_worker_answer, notice)
+/* A worker of 0.8.0 may end its answer here. */
+#define DB_WORKER_ANSWER_LEAST offsetof(struct db_worker_answer, survey)
 
 #endif

@@ -21,7 +21,7 @@ main(int argc, char **argv)
 			? recv(WORKER_EXEC_FD, &startup, sizeof(startup), 0)
 			: -1;
 	while (n < 0 && argc == 1 && errno == EINTR);
-	if (n < (ssize_t)DB_WORKER_EXEC_LEAST) {
+	if (n != (ssize_t)sizeof(startup)) {
 		fprintf(stderr, "gausshad-sql: gausshad starts this\n");
 		return EXIT_FAILURE;
 	}

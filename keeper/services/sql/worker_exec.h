@@ -16,7 +16,7 @@
 #define WORKER_EXEC_FD 3
 
 /*
- * The part of struct instance that release 0.1.0 had. During an upgrade a
+ * The part of struct instance that a worker gets. During an upgrade a
  * keeper may start the worker program of another GaussHA version, so the
  * messages to a worker keep their layout and only grow at their end.
  */

@@ -356,7 +356,7 @@ static const struct {
 	{ OFFSET(struct answer, around), 528 },
 	{ OFFSET(struct answer, qdevice), 1136 },
 	{ OFFSET(struct answer, ntext), 1824 },
-	{ "HAND_BIRTH_LEAST", DB_WORKER_EXEC_LEAST, 16784 },
+	{ OFFSET(struct db_worker_exec, nsilent), 16784 },
 	{ OFFSET(struct db_worker_exec, node), 16524 },
 	{ SIZE(struct db_worker_request), 1128 },
 	{ "DB_WORKER_ANSWER_LEAST", DB_WORKER_ANSWER_LEAST, 4768 },
