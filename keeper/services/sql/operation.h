@@ -3,7 +3,8 @@
  * operation.h - the operations of a database worker, and their shared session.
  *
  * An operation returns true and fills the answer; on failure the answer has the
- * reason. It returns by the request's deadline.
+ * reason. It returns by the request's deadline. The table in db_worker_main.c
+ * says which operations find the session open.
  */
 #ifndef KEEPER_SERVICES_SQL_OPERATION_H
 #define KEEPER_SERVICES_SQL_OPERATION_H

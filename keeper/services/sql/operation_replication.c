@@ -21,11 +21,9 @@ static bool
 is_standby(
     struct operation_context *context, struct moment deadline, struct why *why)
 {
-	enum session_failure failure;
 	struct server_state state;
 
-	if (!operation_connect(context, deadline, &failure, why) ||
-	    !session_state(context->session, deadline, &state, why))
+	if (!session_state(context->session, deadline, &state, why))
 		return false;
 	if (operation_is_standby(state.role))
 		return true;
@@ -149,12 +147,9 @@ bool
 operation_lift_cascade(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
-	enum session_failure failure;
 	struct server_state state;
 
-	if (!operation_connect(
-		context, request->deadline, &failure, &answer->why) ||
-	    !operation_state(context, request->deadline, &state, &answer->why))
+	if (!operation_state(context, request->deadline, &state, &answer->why))
 		return false;
 	if (state.role != ROLE_CASCADE_STANDBY ||
 	    failover_lift_cascade(context->instance))
@@ -192,11 +187,9 @@ operation_archive(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
 	struct why *why = &answer->why;
-	enum session_failure failure;
 	struct server_state state;
 
-	if (!operation_connect(context, request->deadline, &failure, why) ||
-	    !operation_state(context, request->deadline, &state, why))
+	if (!operation_state(context, request->deadline, &state, why))
 		return false;
 	if (state.role == ROLE_PRIMARY)
 		return resume_archiving(context, request, state.lsn, answer);
@@ -208,14 +201,11 @@ bool
 operation_limit_wal(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
-	enum session_failure failure;
 	char limit[32];
 
 	snprintf(limit, sizeof(limit), "%" PRIu64 "kB", request->limit_kb);
-	return operation_connect(
-		   context, request->deadline, &failure, &answer->why) &&
-	       session_alter_system(context->session, request->deadline,
-		   "max_size_for_xlog_prune", limit, &answer->why);
+	return session_alter_system(context->session, request->deadline,
+	    "max_size_for_xlog_prune", limit, &answer->why);
 }
 
 bool
@@ -223,12 +213,9 @@ operation_hold_wal(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
 	static const char name[] = "wal_keep_segments";
-	enum session_failure failure;
 	char value[32];
 
-	if (!operation_connect(
-		context, request->deadline, &failure, &answer->why) ||
-	    !session_setting(context->session, request->deadline, name, value,
+	if (!session_setting(context->session, request->deadline, name, value,
 		sizeof(value), &answer->why))
 		return false;
 	snprintf(value, sizeof(value), "%lu",
@@ -242,12 +229,8 @@ bool
 operation_drop_slot(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
-	enum session_failure failure;
-
-	return operation_connect(
-		   context, request->deadline, &failure, &answer->why) &&
-	       slots_drop_unused(context->session, request->names,
-		   request->deadline, &answer->why);
+	return slots_drop_unused(
+	    context->session, request->names, request->deadline, &answer->why);
 }
 
 /*
@@ -259,11 +242,9 @@ operation_raise_term(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
 	struct why *why = &answer->why;
-	enum session_failure failure;
 	struct server_state state;
 
-	if (!operation_connect(context, request->deadline, &failure, why) ||
-	    !operation_state(context, request->deadline, &state, why))
+	if (!operation_state(context, request->deadline, &state, why))
 		return false;
 	if (state.role != ROLE_PRIMARY)
 		return why_fail(why,

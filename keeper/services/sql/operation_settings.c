@@ -126,12 +126,8 @@ bool
 operation_mark(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
-	enum session_failure failure;
-
-	return operation_connect(
-		   context, request->deadline, &failure, &answer->why) &&
-	       commit_probe_mark(context->session, request->deadline,
-		   &answer->mark, &answer->why);
+	return commit_probe_mark(
+	    context->session, request->deadline, &answer->mark, &answer->why);
 }
 
 /*
@@ -175,12 +171,10 @@ operation_name(struct operation_context *context,
 {
 	struct moment deadline = request->deadline;
 	struct why *why = &answer->why;
-	enum session_failure failure;
 	struct server_state state;
 	bool done, is_primary;
 
-	if (!operation_connect(context, deadline, &failure, why) ||
-	    !operation_state(context, deadline, &state, why))
+	if (!operation_state(context, deadline, &state, why))
 		return false;
 	is_primary = state.role == ROLE_PRIMARY;
 	if (is_primary && request->prove && !request->from_nothing &&
@@ -213,11 +207,9 @@ operation_repair(struct operation_context *context,
     const struct db_worker_request *request, struct db_worker_answer *answer)
 {
 	struct moment deadline = request->deadline;
-	enum session_failure failure;
 	struct sync_settings settings;
 
-	return operation_connect(context, deadline, &failure, &answer->why) &&
-	       sync_settings_observe(context->instance, context->session,
+	return sync_settings_observe(context->instance, context->session,
 		   deadline, &settings, &answer->why) &&
 	       sync_settings_close(context->instance, context->session,
 		   deadline, settings.bypasses, &answer->why);
@@ -261,10 +253,7 @@ static bool
 set_read_only(struct operation_context *context, struct moment deadline,
     const char *value, struct why *why)
 {
-	enum session_failure failure;
-
-	return operation_connect(context, deadline, &failure, why) &&
-	       conf_change(
+	return conf_change(
 		   context->instance, READ_ONLY, value, deadline, why) &&
 	       reload_until_shown(context, deadline, value, why);
 }
@@ -294,11 +283,9 @@ operation_read_only_drain(struct operation_context *context,
 {
 	struct moment deadline = request->deadline;
 	struct why *why = &answer->why;
-	enum session_failure failure;
 	char shown[16];
 
-	if (!operation_connect(context, deadline, &failure, why) ||
-	    !session_setting(context->session, deadline, READ_ONLY, shown,
+	if (!session_setting(context->session, deadline, READ_ONLY, shown,
 		sizeof(shown), why))
 		return false;
 	if (strcmp(shown, "on") == 0)
