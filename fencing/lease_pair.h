@@ -20,8 +20,8 @@
  * other node has stopped.
  *
  * A beat announces the sender's limit and repeats the receiver's, in an entry
- * for node 0. A shorter limit applies at
- * once, a longer one when the other node has repeated it.
+ * for node 0. A shorter limit applies at once, a longer one when the other node
+ * has repeated it.
  *
  * Pure.
  */
