@@ -72,6 +72,7 @@ load_database(struct keeper *keeper, const char *name)
 		&marks, &why) == STORE_BROKEN)
 		log_warning("%s", why.text);
 	history_set_marks(&history, &marks);
+	history_read_causes(&history);
 	database = add_database(
 	    keeper, name, found == STORE_FOUND ? &stored : NULL, &history);
 	if (database != NULL)

@@ -62,6 +62,14 @@ lacks_ending(const struct promotion_entry *entry)
 	return strstr(entry->cause, absent) != NULL;
 }
 
+void
+history_read_causes(struct history *history)
+{
+	for (unsigned i = 0; i < history->n; i++)
+		history->entries[i].lacks_ending =
+		    lacks_ending(&history->entries[i]);
+}
+
 bool
 history_add(struct history *history, const struct promotion_entry *entry)
 {

@@ -188,6 +188,9 @@ void history_get_marks(
 void history_set_marks(
     struct history *history, const struct history_marks *marks);
 
+/* Sets lacks_ending in the entries of a history that was read from its file. */
+void history_read_causes(struct history *history);
+
 unsigned history_count_unexported(const struct history *history);
 
 /* True if the promotion may have lost acknowledged commits. */
