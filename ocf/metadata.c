@@ -2,13 +2,13 @@
 #include "ocf/metadata.h"
 
 #include <ctype.h>
+#include <stdarg.h>
 #include <string.h>
 
 #include <libxml/parser.h>
 
 #include "ocf/agent.h"
 #include "ocf/param.h"
-#include "stdarg.h"
 
 /*
  * Declarations that are missing in ra-api-1.dtd, which is older than OCF 1.1;

@@ -54,25 +54,6 @@ parse_digits(const char *text, uint64_t *ret_number)
 	return p == text ? NULL : p;
 }
 
-static bool
-parse_flag(const char *text, bool *ret_flag)
-{
-	*ret_flag = text_has_word_any_case("true yes on 1", text);
-	return *ret_flag || text_has_word_any_case("false no off 0", text);
-}
-
-static bool
-parse_count(const char *text, unsigned *ret_count)
-{
-	uint64_t number;
-	const char *end = parse_digits(text, &number);
-
-	if (end == NULL || *end != '\0')
-		return false;
-	*ret_count = (unsigned)number;
-	return true;
-}
-
 /* Rejects times such as "500ms", which are not whole seconds, instead of
  * rounding them. */
 static bool
@@ -99,18 +80,23 @@ static const char *
 parse_by_type(
     const struct param *row, const char *text, union param_value *ret_value)
 {
+	uint64_t number;
+
 	switch (row->type) {
 	case PARAM_TEXT:
 		ret_value->text = text;
 		return NULL;
 	case PARAM_FLAG:
-		return parse_flag(text, &ret_value->flag)
+		ret_value->flag = text_has_word_any_case("true yes on 1", text);
+		return ret_value->flag ||
+			       text_has_word_any_case("false no off 0", text)
 			   ? NULL
 			   : _("is neither true nor false");
 	case PARAM_COUNT:
-		return parse_count(text, &ret_value->number)
-			   ? NULL
-			   : _("is no whole number");
+		text = parse_digits(text, &number);
+		ret_value->number = (unsigned)number;
+		return text != NULL && *text == '\0' ? NULL
+						     : _("is no whole number");
 	case PARAM_SECONDS:
 		return parse_seconds(text, &ret_value->number)
 			   ? NULL

@@ -4,14 +4,14 @@
 #include <dlfcn.h>
 #include <libxml/parser.h>
 #include <libxml/xpath.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "lib/log.h"
 #include "lib/run.h"
 #include "lib/why.h"
-#include "stdio.h"
-#include "time.h"
 
 #if LIBXML_VERSION >= 21400
 #define LIBRARY "libxml2.so.16"

@@ -54,8 +54,7 @@ void keeper_socket_remove_second(void);
 #define STATUS_SOCKET_HEALTH_PATH OWN_DIRECTORY_RUN "/health.socket"
 /*
  * This socket sends the history instead of the status, to the group
- * gaussha-status. Since 0.6.0.
- */
+ * gaussha-status. */
 #define STATUS_SOCKET_HISTORY_PATH OWN_DIRECTORY_RUN "/history.socket"
 
 /*

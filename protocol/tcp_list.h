@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * tcp_list.h - the TCP connections to a virtual IP. Since 0.7.0.
- *
+ * tcp_list.h - the TCP connections to a virtual IP. *
  * The keepers copy the list from the address's holder to a file on each node
  * (keeper/features/tcp/). The vip agent reads that file when it takes over the
  * address. All functions are pure, except for those that access the file.

@@ -5,18 +5,17 @@
 #include <errno.h>
 #include <ifaddrs.h>
 #include <linux/if_ether.h>
-#include <linux/if_packet.h>
 #include <net/if.h>
 #include <net/if_arp.h>
 #include <netinet/in.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include "lib/arp_ndisc.h"
 #include "lib/text.h"
 #include "lib/why.h"
-#include "sys/ioctl.h"
 
 static const uint8_t everybody[ETHER_MAC] = { 255, 255, 255, 255, 255, 255 };
 

@@ -9,6 +9,7 @@
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/launch.h"
 #include "agents/opengauss/observe.h"
+#include "agents/opengauss/origin.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/repairer.h"
 #include "agents/opengauss/saved_state.h"
@@ -30,12 +31,8 @@ is_demoted(const struct agent_facts *facts)
 		return true;
 	if (facts->presence != PROCESS_RUNNING)
 		return false;
-	if (!facts->answers)
-		return facts->failure == SESSION_STARTING &&
-		       (facts->memory.last_role == ROLE_STANDBY ||
-			   facts->memory.last_role == ROLE_CASCADE_STANDBY);
-	return facts->server.role == ROLE_STANDBY ||
-	       facts->server.role == ROLE_CASCADE_STANDBY;
+	return (facts->answers || facts->failure == SESSION_STARTING) &&
+	       origin_is_standby(origin_known_role(facts));
 }
 
 /*
@@ -45,34 +42,14 @@ is_demoted(const struct agent_facts *facts)
 static void
 count_restart(const struct agent_observer *observer, struct agent_facts *facts)
 {
-	struct moment now = moment_now();
 	struct saved_state_file file;
-	struct restart_facts restart;
 
 	(void)saved_state_open(observer->resource, &file);
-	restart = (struct restart_facts){
-		.window_s = observer->params->restart_window,
-		.now_s = (unsigned)(now.ms / 1000),
-		.restarts = file.memory.restarts,
-		.begun_s = file.memory.restarts_begun_s,
-	};
-	decide_restart_count(&restart);
-	file.memory.restarts = restart.restarts;
-	file.memory.restarts_begun_s = restart.begun_s;
-	facts->memory.restarts = restart.restarts;
-	facts->memory.restarts_begun_s = restart.begun_s;
+	decide_restart_count(
+	    observer->params, &file.memory, (unsigned)(moment_now().ms / 1000));
+	facts->memory.restarts = file.memory.restarts;
+	facts->memory.restarts_begun_s = file.memory.restarts_begun_s;
 	saved_state_close(&file);
-}
-
-/* Reports to the keeper that the start failed, so that another node is promoted
- * without waiting for this one. */
-static void
-report_failed_start(struct agent_observer *observer, const struct call *call,
-    struct agent_facts *facts, const struct why *why)
-{
-	facts->is_sick = true;
-	facts->fault = *why;
-	keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
 }
 
 /* Checks why the primary died: after a memory error or with a full disk it must
@@ -191,7 +168,8 @@ action_demote(const void *params, const struct call *call, struct why *why)
 		    &observer, KEEPER_USUAL, call->deadline, &facts);
 		repairer_leave(&observer, &facts);
 	} else {
-		report_failed_start(&observer, call, &facts, why);
+		keeper_report_failed_start(
+		    &observer, call->deadline, &facts, why);
 	}
 	observe_close(&observer);
 	return status;

@@ -89,16 +89,6 @@ restart_standby(struct agent_observer *observer, const struct call *call,
 	    was, wanted, error.text);
 }
 
-static void
-restart_on_request(struct agent_observer *observer, const struct call *call,
-    struct agent_facts *facts, struct health *health, struct why *why)
-{
-	struct why source;
-
-	if (keeper_claim_task(observer, call->deadline, &source))
-		restart_standby(observer, call, facts, health, why);
-}
-
 /*
  * Registers with the keeper again and again while is_awaited() is true, for at
  * most most_ms.
@@ -114,19 +104,6 @@ await_keeper(struct agent_observer *observer, const struct call *call,
 		(void)poll(NULL, 0, KEEPER_POLL_MS);
 		keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
 	}
-}
-
-/*
- * Returns true if a dead primary has left a process behind, and the keeper has
- * not noticed the death yet. That takes less than a second; then the keeper
- * withdraws the promotion score, as after a crash. If the monitor reported a
- * failure before that, Pacemaker would restart the database on this node before
- * it promotes another one.
- */
-static bool
-lacks_death_report(const struct agent_facts *facts)
-{
-	return decide_monitor_awaits_keeper(facts);
 }
 
 /*
@@ -223,12 +200,14 @@ restart_if_due(struct agent_observer *observer, const struct call *call,
     struct agent_facts *facts, struct health *health, struct why *why)
 {
 	bool would_start = facts->start_defect.text[0] == '\0';
+	struct why source;
 
 	if (would_start && decide_monitor_must_change_role(facts))
 		restart_standby(observer, call, facts, health, why);
 	else if (!call->probe && would_start &&
-		 decide_monitor_must_be_restarted(facts))
-		restart_on_request(observer, call, facts, health, why);
+		 decide_monitor_must_be_restarted(facts) &&
+		 keeper_claim_task(observer, call->deadline, &source))
+		restart_standby(observer, call, facts, health, why);
 }
 
 static void
@@ -244,21 +223,12 @@ watch_trial(const struct agent_observer *observer,
 		trial_start_count_failure(observer, false);
 }
 
-static void
-leave_note(const struct agent_observer *observer,
-    const struct agent_facts *facts, const struct why *reason)
-{
-	struct monitor_note note;
-
-	decide_monitor_note(facts, reason, &note);
-	monitor_note_store(observer->resource, &note);
-}
-
 static enum ocf_status
 monitor(
     struct agent_observer *observer, const struct call *call, struct why *why)
 {
 	struct monitor_result result;
+	struct monitor_note note;
 	struct agent_facts facts;
 	struct health health;
 
@@ -280,7 +250,7 @@ monitor(
 		    call->probe ? KEEPER_FORGOTTEN : KEEPER_USUAL,
 		    call->deadline, &facts);
 	if (!call->probe) {
-		await_keeper(observer, call, lacks_death_report,
+		await_keeper(observer, call, decide_monitor_awaits_keeper,
 		    DEATH_REPORT_MS, &facts);
 		await_keeper(observer, call, lacks_rebuild_permission,
 		    PERMITTED_MS, &facts);
@@ -297,7 +267,8 @@ monitor(
 	    &facts, call->probe, observer->params->degraded_tries, why);
 	if (!call->probe) {
 		watch_trial(observer, &facts, health.status);
-		leave_note(observer, &facts, why);
+		decide_monitor_note(&facts, why, &note);
+		monitor_note_store(observer->resource, &note);
 	}
 	restart_if_due(observer, call, &facts, &health, why);
 	if (!call->probe && facts.answers && facts.disk.fault == DISK_SOUND) {

@@ -260,34 +260,6 @@ promote(struct promotion *promotion, struct why *why)
 	return STEP_BACK;
 }
 
-/*
- * Restarts the server as a standby, because the keeper's permission for its
- * promotion has ended.
- */
-static void
-demote(struct promotion *promotion, const struct call *call)
-{
-	struct agent_observer *observer = &promotion->observer;
-	struct why why = { "" };
-
-	keeper_stand_down(observer, call->deadline);
-	if (!launch_restart(observer, LAUNCH_BEGUN, call->deadline, &why))
-		log_error("The promotion could not be undone: %s", why.text);
-}
-
-static void
-report_promotion_over(struct promotion *promotion, const struct call *call)
-{
-	struct why why = { "" };
-
-	if (keeper_grant(&promotion->observer, REQUEST_GRANT_OVER,
-		moment_after(call->deadline, OVER_MS), &promotion->answer,
-		&why) != CLIENT_ANSWERED)
-		log_error("The keeper could not be told that the promotion is "
-			  "over: %s",
-		    why.text);
-}
-
 /* Checks whether the promotion has begun after all: the server may have read
  * the file "failover" just before it was removed. */
 static bool
@@ -314,13 +286,27 @@ has_begun(struct promotion *promotion, const struct call *call)
 static void
 undo_promotion(struct promotion *promotion, const struct call *call)
 {
-	if (promotion->begun) {
+	struct agent_observer *observer = &promotion->observer;
+	struct why why = { "" };
+
+	if (promotion->begun)
 		failover_end(&promotion->failover);
-		if (has_begun(promotion, call))
-			demote(promotion, call);
+	/* The keeper's permission has ended: restart the server as a standby.
+	 */
+	if (promotion->begun && has_begun(promotion, call)) {
+		keeper_stand_down(observer, call->deadline);
+		if (!launch_restart(
+			observer, LAUNCH_BEGUN, call->deadline, &why))
+			log_error(
+			    "The promotion could not be undone: %s", why.text);
 	}
-	if (promotion->asked)
-		report_promotion_over(promotion, call);
+	if (promotion->asked &&
+	    keeper_grant(observer, REQUEST_GRANT_OVER,
+		moment_after(call->deadline, OVER_MS), &promotion->answer,
+		&why) != CLIENT_ANSWERED)
+		log_error(
+		    "The keeper could not be told that the promotion is over: %s",
+		    why.text);
 }
 
 /* Waits for the server's process, because a preceding demote action does not
@@ -356,21 +342,6 @@ prepare_promotion(
 	return promotion->facts.is_registered;
 }
 
-/*
- * Handles a promote action with release=true: succeeds if the server is already
- * a primary, and never promotes a standby.
- */
-static bool
-promote_released(
-    struct promotion *promotion, const struct call *call, struct why *why)
-{
-	observe_database(
-	    &promotion->observer, call->deadline, &promotion->facts);
-	if (is_primary(&promotion->facts))
-		return true;
-	return why_fail(why, "the database is given back to its administrator");
-}
-
 enum ocf_status
 action_promote(const void *params, const struct call *call, struct why *why)
 {
@@ -389,9 +360,14 @@ action_promote(const void *params, const struct call *call, struct why *why)
 	if (status != OCF_SUCCESS)
 		return status;
 	if (promotion.observer.params->release) {
-		status = promote_released(&promotion, call, why)
-			     ? OCF_SUCCESS
-			     : OCF_ERR_GENERIC;
+		/* Succeed for a primary, and never promote a standby. */
+		observe_database(
+		    &promotion.observer, call->deadline, &promotion.facts);
+		if (!is_primary(&promotion.facts)) {
+			why_set(why,
+			    "the database is given back to its administrator");
+			status = OCF_ERR_GENERIC;
+		}
 	} else if (!prepare_promotion(&promotion, call, why)) {
 		status = OCF_ERR_GENERIC;
 	} else if (promote(&promotion, why) != STEP_DONE) {

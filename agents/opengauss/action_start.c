@@ -43,20 +43,6 @@ adopt_running_copy(const struct agent_observer *observer)
 }
 
 /*
- * Reloads the saved state, in which launch() has stored a new repair step and
- * role.
- */
-static void
-recall_launch(const struct agent_observer *observer, struct agent_facts *facts)
-{
-	struct saved_state_file file;
-
-	if (saved_state_open(observer->resource, &file))
-		facts->memory = file.memory;
-	saved_state_close(&file);
-}
-
-/*
  * Leaves the server's start to the background repair process (repairer.h),
  * which rebuilds the data first. Does not wait for the rebuild, which may take
  * hours, or for a primary to copy from.
@@ -116,26 +102,11 @@ judge_failed_launch(struct agent_observer *observer, struct agent_facts *facts,
 		   : OCF_ERR_GENERIC;
 }
 
-/*
- * Returns false if the file that records the last restore cannot be read. The
- * data may then be from before that restore.
- */
-static bool
-has_readable_mark(const struct agent_observer *observer, struct why *why)
-{
-	static struct restore_mark mark;
-
-	if (restore_mark_read(&observer->instance, &mark))
-		return true;
-	return why_fail(why,
-	    "gaussha.restored in %.300s cannot be read, so the data may be from before the last restore: repair the file, or delete it to rebuild this node",
-	    observer->instance.datadir);
-}
-
 static enum ocf_status
 start_instance(struct agent_observer *observer, struct moment deadline,
     struct agent_facts *facts, struct why *why)
 {
+	static struct restore_mark mark;
 	enum role wanted = zones_start_role(observer, deadline);
 	/*
 	 * Decide about a rebuild first, because observe_database() discards the
@@ -168,8 +139,12 @@ start_instance(struct agent_observer *observer, struct moment deadline,
 	if (rebuilds || decide_start_rebuilds(facts))
 		return start_by_rebuild(observer, facts, deadline, why);
 	if (observer->params->restored != 0 &&
-	    !has_readable_mark(observer, why))
+	    !restore_mark_read(&observer->instance, &mark)) {
+		why_set(why,
+		    "gaussha.restored in %.300s cannot be read, so the data may be from before the last restore: repair the file, or delete it to rebuild this node",
+		    observer->instance.datadir);
 		return OCF_ERR_GENERIC;
+	}
 	if (facts->memory.repair == REPAIR_IDLE)
 		examination_find_damage(observer, facts);
 	if (hands_damage_to_repairer(observer, facts, deadline))
@@ -177,22 +152,12 @@ start_instance(struct agent_observer *observer, struct moment deadline,
 	repair_finish_directory(observer);
 	if (!launch(observer, LAUNCH_UP, deadline, why))
 		return judge_failed_launch(observer, facts, deadline, why);
-	recall_launch(observer, facts);
+	/* launch() has stored a new repair step and role. */
+	observe_memory(observer, facts);
 	facts->origin.ran_alone = lone_run_is_noted(&observer->instance);
 	facts->has_saved_rows =
 	    unlogged_files_saved_at(&observer->instance).bytes != 0;
 	return OCF_SUCCESS;
-}
-
-/* Reports to the keeper that the start failed, so that the other nodes do not
- * wait for this one. */
-static void
-report_start_failure(const struct agent_observer *observer,
-    struct moment deadline, struct agent_facts *facts, const struct why *why)
-{
-	facts->is_sick = true;
-	facts->fault = *why;
-	keeper_register(observer, KEEPER_USUAL, deadline, facts);
 }
 
 /*
@@ -266,7 +231,8 @@ open_and_start(const void *params, const struct call *call, struct why *why)
 		return status;
 	status = start_instance(&observer, call->deadline, &facts, why);
 	if (status != OCF_SUCCESS)
-		report_start_failure(&observer, call->deadline, &facts, why);
+		keeper_report_failed_start(
+		    &observer, call->deadline, &facts, why);
 	if (status == OCF_SUCCESS) {
 		examine_node(&observer, call->deadline);
 		keeper_register(

@@ -99,7 +99,7 @@ copy_facts_explain_failure(
 
 struct size_question {
 	struct peer_address peer;
-	bool needs_primary, needs_size;
+	bool needs_primary, needs_size, needs_name;
 	int64_t login_ms;
 };
 
@@ -107,6 +107,7 @@ struct size_answer {
 	unsigned is_source, mb;
 	char tablespaces[PATH_MAX];
 	char unreadable[BAD_FILE_NAME_MAX];
+	char node_name[TABLESPACE_NAME_MAX];
 	struct why error;
 };
 
@@ -119,6 +120,13 @@ parse_size(void *context, const char *const columns[])
 		return false;
 	*mb = (unsigned)strtoul(columns[0], NULL, 10);
 	return true;
+}
+
+static bool
+parse_name(void *name, const char *const columns[])
+{
+	return columns[0] != NULL && snprintf(name, TABLESPACE_NAME_MAX, "%s",
+					 columns[0]) < TABLESPACE_NAME_MAX;
 }
 
 static bool
@@ -176,7 +184,11 @@ query_size_in_child(const struct instance *instance, const void *argument,
 	    (state.role == ROLE_PRIMARY || !question->needs_primary) &&
 	    session_ask(session, brief,
 		"select pg_tablespace_location(oid) from pg_tablespace", 1,
-		parse_location, &last, &answer->error)) {
+		parse_location, &last, &answer->error) &&
+	    (!question->needs_name ||
+		session_ask(session, brief,
+		    "select current_setting('" TABLESPACE_NAME_SETTING "')", 1,
+		    parse_name, answer->node_name, &answer->error))) {
 		answer->is_source = true;
 		strcpy(answer->tablespaces, last.tablespaces);
 	}
@@ -190,52 +202,73 @@ query_size_in_child(const struct instance *instance, const void *argument,
 	session_close(session);
 }
 
-/* Returns true if the list has this host, and then removes all others. */
-static bool
-keep_only_host(const char *host, struct peer_address *peers, unsigned *npeers)
+/*
+ * Asks the server on this host. If replconninfo has no such host, asks the
+ * first one that fits the question.
+ */
+static const struct size_answer *
+ask_source(const struct instance *instance, const char *host,
+    struct size_question question, struct moment deadline, struct why *why)
 {
-	for (unsigned i = 0; i < *npeers; i++)
-		if (strcmp(peers[i].host, host) == 0) {
-			peers[0] = peers[i];
-			*npeers = 1;
-			return true;
-		}
-	return false;
+	static struct size_answer answer;
+	struct peer_address peers[PEERS_MAX];
+	unsigned n, at = 0;
+
+	memset(&answer, 0, sizeof(answer));
+	why_set(why, "no primary in replconninfo replies");
+	if (!replconninfo_read(instance, peers, &n, NULL))
+		n = 0;
+	while (at < n && strcmp(peers[at].host, host) != 0)
+		at++;
+	if (at < n) {
+		peers[0] = peers[at];
+		n = 1;
+		question.needs_primary = false;
+	} else if (question.needs_name && host[0] != '\0') {
+		n = 0; /* the name of another server would be wrong */
+	}
+	for (unsigned i = 0; i < 2 * n && !answer.is_source; i++) {
+		question.peer = peers[i % n];
+		question.login_ms = login_ms[i / n];
+		(void)owner_call(instance, query_size_in_child, &question,
+		    deadline, &answer, sizeof(answer));
+		if (answer.error.text[0] != '\0')
+			why_set(why, "%.200s", answer.error.text);
+	}
+	return &answer;
+}
+
+bool
+copy_facts_query_name(const struct instance *instance, const char *source,
+    struct moment deadline, char *ret_name)
+{
+	struct size_question question = { .needs_primary = true,
+		.needs_name = true };
+	char host[256] = "";
+
+	(void)sscanf(source, "remotehost=%255s", host);
+	snprintf(ret_name, TABLESPACE_NAME_MAX, "%.*s", TABLESPACE_NAME_MAX - 1,
+	    ask_source(instance, host, question, deadline, NULL)->node_name);
+	return outside_parts_is_node_name(ret_name);
 }
 
 void
 copy_facts_query_source(const struct agent_observer *observer,
     struct moment deadline, struct agent_facts *facts)
 {
-	static struct size_answer answer;
 	struct copy_facts *copy = &facts->inspection.copy;
-	struct size_question question = { .needs_size = copy->needed_mb == 0 };
 	struct bad_file *unreadable = &copy->source.files.data.unreadable;
-	struct peer_address peers[PEERS_MAX];
-	unsigned n;
+	struct size_question question = { .needs_size = copy->needed_mb == 0,
+		.needs_primary = !facts->around.builds_from_leader };
+	const struct size_answer *answer = ask_source(&observer->instance,
+	    copy->source.host, question, deadline, &copy->size_error);
 
-	if (!replconninfo_read(
-		&observer->instance, peers, &n, &copy->size_error))
-		n = 0;
-	question.needs_primary =
-	    !keep_only_host(copy->source.host, peers, &n) &&
-	    !facts->around.builds_from_leader;
-	why_set(&copy->size_error, "no primary in replconninfo replies");
-	memset(&answer, 0, sizeof(answer));
-	for (unsigned i = 0; i < 2 * n && !answer.is_source; i++) {
-		question.peer = peers[i % n];
-		question.login_ms = login_ms[i / n];
-		(void)owner_call(&observer->instance, query_size_in_child,
-		    &question, deadline, &answer, sizeof(answer));
-		if (answer.error.text[0] != '\0')
-			why_set(&copy->size_error, "%.200s", answer.error.text);
-	}
 	snprintf(facts->inspection.tablespaces,
 	    sizeof(facts->inspection.tablespaces), "%.*s", PATH_MAX - 1,
-	    answer.tablespaces);
-	if (answer.unreadable[0] != '\0') {
+	    answer->tablespaces);
+	if (answer->unreadable[0] != '\0') {
 		snprintf(unreadable->name, sizeof(unreadable->name), "%.*s",
-		    BAD_FILE_NAME_MAX - 1, answer.unreadable);
+		    BAD_FILE_NAME_MAX - 1, answer->unreadable);
 		unreadable->error = EACCES;
 	}
 	/*
@@ -244,8 +277,8 @@ copy_facts_query_source(const struct agent_observer *observer,
 	 * as unknown.
 	 */
 	if (question.needs_size ||
-	    (!answer.is_source && facts->inspection.is_empty))
-		copy->needed_mb = answer.mb;
+	    (!answer->is_source && facts->inspection.is_empty))
+		copy->needed_mb = answer->mb;
 }
 
 /* The functions below check the space and the mounts on this node. */

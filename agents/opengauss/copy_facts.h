@@ -9,6 +9,7 @@
 
 struct agent_facts;
 struct agent_observer;
+struct instance;
 struct why;
 
 /*
@@ -26,6 +27,14 @@ void copy_facts_observe(const struct agent_observer *observer,
  */
 void copy_facts_query_source(const struct agent_observer *observer,
     struct moment deadline, struct agent_facts *facts);
+
+/*
+ * Queries the pgxc_node_name of the build's source, which is "remotehost=...
+ * remoteport=...", or "" for the primary. ret_name has TABLESPACE_NAME_MAX
+ * bytes.
+ */
+bool copy_facts_query_name(const struct instance *instance, const char *source,
+    struct moment deadline, char *ret_name);
 
 /*
  * Sets *ret_why to the reason for a failed build: the error that the copied

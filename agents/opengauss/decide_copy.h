@@ -25,7 +25,7 @@ struct copy_facts {
 	struct copy_source source;
 	/*
 	 * The node to be copied cannot examine its files for this one, because
-	 * it has GaussHA 0.7.0 or earlier, or is in the other region. Its
+	 * it is in the other region. Its
 	 * server's reply to copy_facts_query_source() must then suffice.
 	 */
 	bool cannot_examine_source;

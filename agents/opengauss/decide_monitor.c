@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "agents/opengauss/facts.h"
+#include "agents/opengauss/origin.h"
 #include "gauss/monitor_note.h"
 #include "lib/fnv1a.h"
 #include "lib/why.h"
@@ -120,19 +121,6 @@ judge_silence(const struct agent_facts *facts, unsigned tries, struct why *why)
 }
 
 /*
- * Judges a server that runs, but rejects the agent's connection with an error
- * message. That is not a failure of the server.
- */
-static struct health
-judge_denial(const struct agent_facts *facts, struct why *why)
-{
-	why_set(
-	    why, "the database %s: %s", silence_text(facts), facts->refusal);
-	return health_of(
-	    was_primary(facts) ? OCF_DEGRADED_PROMOTED : OCF_DEGRADED);
-}
-
-/*
  * Returns true if the server runs but does not reply. "Starting up" and a
  * refused login are replies.
  */
@@ -142,15 +130,6 @@ is_silent(const struct agent_facts *facts)
 	return facts->presence == PROCESS_RUNNING && !facts->answers &&
 	       (facts->stuck || (facts->failure != SESSION_STARTING &&
 				    facts->failure != SESSION_DENIED));
-}
-
-static struct health
-without_answer(const struct agent_facts *facts, unsigned tries, struct why *why)
-{
-	if (is_silent(facts))
-		return judge_silence(facts, tries, why);
-	return facts->failure == SESSION_DENIED ? judge_denial(facts, why)
-						: health_of(OCF_SUCCESS);
 }
 
 static struct health
@@ -191,7 +170,7 @@ decide_monitor_must_be_restarted(const struct agent_facts *facts)
 
 	return facts->is_registered &&
 	       facts->around.task == REQUEST_TASK_RESTART && facts->answers &&
-	       (role == ROLE_STANDBY || role == ROLE_CASCADE_STANDBY);
+	       origin_is_standby(role);
 }
 
 static struct health
@@ -222,9 +201,17 @@ by_role(const struct agent_facts *facts, struct why *why)
 static struct health
 judge_running(const struct agent_facts *facts, unsigned tries, struct why *why)
 {
-	if (!facts->answers)
-		return without_answer(facts, tries, why);
-	return by_role(facts, why);
+	if (facts->answers)
+		return by_role(facts, why);
+	if (is_silent(facts))
+		return judge_silence(facts, tries, why);
+	if (facts->failure != SESSION_DENIED)
+		return health_of(OCF_SUCCESS);
+	/* A server that rejects the agent's connection has not failed. */
+	why_set(
+	    why, "the database %s: %s", silence_text(facts), facts->refusal);
+	return health_of(
+	    was_primary(facts) ? OCF_DEGRADED_PROMOTED : OCF_DEGRADED);
 }
 
 /*

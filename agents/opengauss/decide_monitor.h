@@ -48,7 +48,10 @@ bool decide_monitor_has_wrong_role(const struct agent_facts *facts);
 bool decide_monitor_must_change_role(const struct agent_facts *facts);
 
 /* Returns true if a dead primary has left processes, and the keeper has not
- * reported its death to Pacemaker yet. */
+ * reported its death to Pacemaker yet. That takes less than a second; then the
+ * keeper withdraws the promotion score, as after a crash. If the monitor
+ * reported a failure before that, Pacemaker would restart the database on this
+ * node before it promotes another one. */
 bool decide_monitor_awaits_keeper(const struct agent_facts *facts);
 
 /* Returns true if an administrator requested a restart of this standby.

@@ -19,6 +19,7 @@
 
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
+#include "agents/opengauss/origin.h"
 #include "agents/opengauss/saved_state.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/small_file.h"
@@ -174,16 +175,6 @@ write_page(int directory, struct probe_report *report)
 }
 
 static void
-measure_temporary_files(
-    int directory, const char *datadir, struct probe_report *report)
-{
-	struct stat st;
-
-	if (report->fault == DISK_FULL && fstat(directory, &st) == 0)
-		report->temporary_mb = faults_temporary_mb(datadir, st.st_dev);
-}
-
-static void
 send_report(int fd, const struct probe_report *report)
 {
 	if (!child_reply(fd, report, sizeof(*report)))
@@ -221,6 +212,7 @@ try_directory(struct probe *probe, const char *path, bool has_links)
 {
 	struct probe_report report = { .is_over = false };
 	char real[PATH_MAX];
+	struct stat st;
 	int fd;
 
 	report_path(probe, path, &report);
@@ -231,7 +223,9 @@ try_directory(struct probe *probe, const char *path, bool has_links)
 		check_free_space(fd, &report);
 		if (report.fault == DISK_SOUND && is_new_device(probe, fd))
 			write_page(fd, &report);
-		measure_temporary_files(fd, probe->datadir, &report);
+		if (report.fault == DISK_FULL && fstat(fd, &st) == 0)
+			report.temporary_mb =
+			    faults_temporary_mb(probe->datadir, st.st_dev);
 		close(fd);
 	} else if (errno != ENOENT) {
 		record_error(&report, errno);
@@ -439,25 +433,6 @@ faults_probe_disk(const struct agent_observer *observer, struct moment deadline,
  * lines; long memory maps follow. */
 #define HEAD_MAX 4096
 
-static bool
-read_head(int directory, const char *name, char text[HEAD_MAX])
-{
-	int fd = openat(
-	    directory, name, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-	ssize_t n = fd < 0 ? -1 : read(fd, text, HEAD_MAX - 1);
-
-	if (fd >= 0)
-		close(fd);
-	text[n > 0 ? n : 0] = '\0';
-	return n > 0;
-}
-
-static int64_t
-in_ms(const struct timespec *time)
-{
-	return (int64_t)time->tv_sec * 1000 + time->tv_nsec / 1000000;
-}
-
 /*
  * Returns true if the report was written after the given second since boot. A
  * report from that very second does not count, because it may be about the
@@ -470,7 +445,8 @@ is_since(const struct stat *st, unsigned since_s)
 	int64_t age_ms;
 
 	(void)clock_gettime(CLOCK_REALTIME, &now);
-	age_ms = in_ms(&now) - in_ms(&st->st_mtim);
+	age_ms = (now.tv_sec - st->st_mtim.tv_sec) * 1000 +
+		 (now.tv_nsec - st->st_mtim.tv_nsec) / 1000000;
 	return S_ISREG(st->st_mode) &&
 	       moment_now().ms - age_ms >= ((int64_t)since_s + 1) * 1000;
 }
@@ -497,7 +473,8 @@ search_crash_reports(const struct instance *instance, const char *parent,
 		    fstatat(dirfd(directory), entry->d_name, &st,
 			AT_SYMLINK_NOFOLLOW) == 0 &&
 		    is_since(&st, since_s) &&
-		    read_head(dirfd(directory), entry->d_name, text) &&
+		    small_file_read_head(
+			path, entry->d_name, text, sizeof(text)) > 0 &&
 		    faults_memory_error_ended(text, ret_message, size);
 	if (directory != NULL)
 		closedir(directory);
@@ -552,33 +529,12 @@ faults_find_memory_error(
  */
 #define ENOUGH_FREE_MB 64
 
-/* Returns true if the host has a memory error. A restart does not help: more
- * memory may fail, and the lost page may have had data. */
-static bool
-memory_fails(const struct agent_facts *facts, struct why *ret_why)
-{
-	if (facts->memory_error[0] == '\0')
-		return false;
-	why_set(
-	    ret_why, "the host has a memory error: %s", facts->memory_error);
-	return true;
-}
-
 /* Returns true if the disk has room again when the running queries end. */
 static bool
 is_full_of_temporary_files(const struct disk_facts *disk)
 {
 	return disk->fault == DISK_FULL &&
 	       disk->free_mb + disk->temporary_mb >= ENOUGH_FREE_MB;
-}
-
-static bool
-runs_as_primary(const struct agent_facts *facts)
-{
-	enum role role =
-	    facts->answers ? facts->server.role : facts->memory.last_role;
-
-	return facts->presence == PROCESS_RUNNING && role == ROLE_PRIMARY;
 }
 
 unsigned
@@ -614,7 +570,8 @@ is_too_full(const struct agent_facts *facts, unsigned times, unsigned tries,
 		    "the file system on %s is full, %u MB are left: temporary "
 		    "files of queries take %u MB, set temp_file_limit",
 		    disk->mount, disk->free_mb, disk->temporary_mb);
-	if (runs_as_primary(facts))
+	if (facts->presence == PROCESS_RUNNING &&
+	    origin_known_role(facts) == ROLE_PRIMARY)
 		return times >= tries;
 	return !is_temporary || facts->presence == PROCESS_RUNNING;
 }
@@ -629,7 +586,12 @@ decide_sick(
 	why_set(ret_why, "%s", "");
 	switch (disk->fault) {
 	case DISK_SOUND:
-		return memory_fails(facts, ret_why);
+		/* A restart does not help: more memory may fail, and the lost
+		 * page may have had data. */
+		if (facts->memory_error[0] != '\0')
+			why_set(ret_why, "the host has a memory error: %s",
+			    facts->memory_error);
+		return facts->memory_error[0] != '\0';
 	case DISK_FULL:
 		return is_too_full(facts, times, tries, ret_why);
 	case DISK_READ_ONLY:
@@ -654,20 +616,6 @@ decide_sick(
 #define MEMINFO_MAX 16384
 #define RECORD_MAX  8192 /* the longest record of the kernel's log */
 
-/* The kernel's si_code values of a SIGBUS for failed memory. */
-static const char *
-failure_name(int code)
-{
-	switch (code) {
-	case 4:
-		return "BUS_MCEERR_AR";
-	case 5:
-		return "BUS_MCEERR_AO";
-	default:
-		return NULL;
-	}
-}
-
 bool
 faults_memory_error_ended(const char *report, char *ret_message, size_t size)
 {
@@ -675,7 +623,7 @@ faults_memory_error_ended(const char *report, char *ret_message, size_t size)
 	 * Use only the first si_signo line: later lines may contain texts from
 	 * clients.
 	 */
-	const char *line = strstr(report, "\nsi_signo = "), *name;
+	const char *line = strstr(report, "\nsi_signo = ");
 	char signal_name[16], address[32] = "an unknown address";
 	int code;
 
@@ -684,12 +632,11 @@ faults_memory_error_ended(const char *report, char *ret_message, size_t size)
 	    sscanf(line,
 		" si_signo = %*d (%15[A-Z]), si_code = %d,si_addr = %31s",
 		signal_name, &code, address) < 2 ||
-	    strcmp(signal_name, "SIGBUS") != 0)
+	    strcmp(signal_name, "SIGBUS") != 0 ||
+	    (code != BUS_MCEERR_AR && code != BUS_MCEERR_AO))
 		return false;
-	name = failure_name(code);
-	if (name == NULL)
-		return false;
-	snprintf(ret_message, size, "SIGBUS, %s, at %s", name, address);
+	snprintf(ret_message, size, "SIGBUS, %s, at %s",
+	    code == BUS_MCEERR_AR ? "BUS_MCEERR_AR" : "BUS_MCEERR_AO", address);
 	return true;
 }
 

@@ -63,37 +63,6 @@ decide_patience(const struct memory *memory, unsigned tries)
  */
 #define FRESH_MS 10
 
-static enum end
-check_drain(struct session *session, struct moment until)
-{
-	struct drain drain;
-	enum end end;
-
-	if (!drain_observe(session, until, &drain, NULL))
-		return END_SHUT_DOWN;
-	end = decide_end(&drain);
-	if (end == END_KILL &&
-	    moment_between_ms(drain.seen, moment_now()) > FRESH_MS)
-		return END_LATER;
-	return end;
-}
-
-static bool
-drain(struct session *session, struct moment until)
-{
-	while (moment_left_ms(until, moment_now()) > 0) {
-		enum end end = check_drain(session, until);
-
-		if (end == END_KILL || end == END_SHUT_DOWN)
-			return end == END_KILL;
-		if (end == END_CLIENTS_FIRST &&
-		    !drain_end_clients(session, until, NULL))
-			return false;
-		(void)poll(NULL, 0, DRAIN_POLL_MS);
-	}
-	return false;
-}
-
 /* Returns true if the server can be killed now without data loss. After false
  * it must be shut down; its clients may have been disconnected already. */
 static bool
@@ -102,10 +71,25 @@ await_drained(const struct instance *instance, struct moment deadline)
 	struct moment until = moment_within(deadline, DRAIN_MS);
 	enum session_failure failure;
 	struct session *session = session_open(instance, until, &failure, NULL);
-	bool is_drained = session != NULL && drain(session, until);
+	enum end end = session != NULL ? END_LATER : END_SHUT_DOWN;
+	struct drain drain;
 
+	while (end != END_KILL && end != END_SHUT_DOWN &&
+	       moment_left_ms(until, moment_now()) > 0) {
+		end = drain_observe(session, until, &drain, NULL)
+			  ? decide_end(&drain)
+			  : END_SHUT_DOWN;
+		if (end == END_KILL &&
+		    moment_between_ms(drain.seen, moment_now()) > FRESH_MS)
+			end = END_LATER;
+		if (end == END_CLIENTS_FIRST &&
+		    !drain_end_clients(session, until, NULL))
+			end = END_SHUT_DOWN;
+		if (end == END_LATER || end == END_CLIENTS_FIRST)
+			(void)poll(NULL, 0, DRAIN_POLL_MS);
+	}
 	session_close(session);
-	return is_drained;
+	return end == END_KILL;
 }
 
 #define BEGUN_POLL_MS 10
@@ -199,13 +183,11 @@ stop_by(const struct instance *instance, int signal, enum halt_until what,
 		return true;
 	/* Check the process again now that the descriptor is open, because its
 	 * pid cannot be reused from here on. */
-	if (!process_is_of(instance, postmaster)) {
-		if (fd >= 0)
-			close(fd);
-		return true;
+	ended = !process_is_of(instance, postmaster);
+	if (!ended) {
+		(void)process_signal(fd, postmaster, signal);
+		ended = await_end(instance, postmaster, fd, what, until);
 	}
-	(void)process_signal(fd, postmaster, signal);
-	ended = await_end(instance, postmaster, fd, what, until);
 	if (fd >= 0)
 		close(fd);
 	return ended;
@@ -216,10 +198,8 @@ stop_by(const struct instance *instance, int signal, enum halt_until what,
 static pid_t
 find_starter(const struct agent_observer *observer)
 {
-	struct saved_state_file file;
+	struct saved_state_file file = saved_state_read(observer->resource);
 
-	(void)saved_state_open(observer->resource, &file);
-	saved_state_close(&file);
 	if (!file.memory.rebuilding && saved_state_helper_runs(&file))
 		return file.helper;
 	return gs_ctl_lock_starter(&observer->instance);
@@ -317,10 +297,8 @@ ask_to_stop(const struct instance *instance, enum halt_until what,
 enum patience
 halt_patience(const struct agent_observer *observer)
 {
-	struct saved_state_file file;
+	struct saved_state_file file = saved_state_read(observer->resource);
 
-	(void)saved_state_open(observer->resource, &file);
-	saved_state_close(&file);
 	return decide_patience(&file.memory, observer->params->degraded_tries);
 }
 

@@ -7,6 +7,7 @@
 
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/observe.h"
+#include "agents/opengauss/origin.h"
 #include "agents/opengauss/saved_state.h"
 #include "agents/opengauss/zones.h"
 #include "gauss/decide_overwrite.h"
@@ -34,10 +35,8 @@
 static struct moment
 share_of_time(struct moment deadline, int64_t most_ms)
 {
-	struct moment now = moment_now();
-	int64_t ms = moment_left_ms(deadline, now) * SHARE / 100;
-
-	return moment_after(now, ms < most_ms ? ms : most_ms);
+	return moment_within(
+	    moment_share(deadline, moment_now(), SHARE), most_ms);
 }
 
 /* Returns the number of instances of the database: the clone's configured
@@ -167,26 +166,6 @@ fill_registration(const struct agent_observer *observer, bool must_refresh,
 		   of->gausshome, sizeof(of->gausshome), instance->gausshome);
 }
 
-static bool
-was_late(const char *resource)
-{
-	struct saved_state_file file;
-
-	(void)saved_state_open(resource, &file);
-	saved_state_close(&file);
-	return file.memory.keeper_late;
-}
-
-static void
-remember_late(const char *resource, bool late)
-{
-	struct saved_state_file file;
-
-	(void)saved_state_open(resource, &file);
-	file.memory.keeper_late = late;
-	saved_state_close(&file);
-}
-
 /*
  * Sends a request to the keeper. If the last request timed out, waits only
  * briefly, unless the action needs the keeper: a failover runs many actions on
@@ -198,7 +177,7 @@ send_request(const struct agent_observer *observer, struct request *request,
     struct why *why)
 {
 	const char *resource = observer->resource;
-	bool late = was_late(resource);
+	bool late = saved_state_read(resource).memory.keeper_late;
 	struct moment until = late && !observer->needs_keeper
 				  ? moment_within(deadline, LATE_MS)
 				  : deadline;
@@ -207,7 +186,7 @@ send_request(const struct agent_observer *observer, struct request *request,
 	request->database = resource;
 	outcome = client_ask(request, until, ret_answer, text, size, why);
 	if ((outcome == CLIENT_LATE) != late)
-		remember_late(resource, !late);
+		SAVED_STATE_SET(resource, keeper_late, !late);
 	return outcome;
 }
 
@@ -239,28 +218,31 @@ ask_keeper(const struct agent_observer *observer, struct request *request,
 	return outcome;
 }
 
+/* Returns true if the keeper has done what the request asks for. */
 static bool
-is_done(
-    enum client_outcome outcome, const struct answer *answer, struct why *why)
+tell_keeper(const struct agent_observer *observer, struct request request,
+    struct moment until, struct answer *ret_answer, struct why *why)
 {
-	if (outcome == CLIENT_ANSWERED && answer->kind != ANSWER_DONE)
-		why_set(why, "the keeper (gausshad) refuses it: %.400s",
-		    answer->why.text);
-	return outcome == CLIENT_ANSWERED && answer->kind == ANSWER_DONE;
+	if (ask_keeper(observer, &request, until, ret_answer, why) !=
+	    CLIENT_ANSWERED)
+		return false;
+	return ret_answer->kind == ANSWER_DONE ||
+	       why_fail(why, "the keeper (gausshad) refuses it: %.400s",
+		   ret_answer->why.text);
 }
 
-/*
- * Records that the agent has overwritten the promotion score, because the
- * keeper must set the score again when it is back.
- */
-static void
-remember_score(const char *resource, bool withdrawn)
+/* Sends a request without a registration. Returns true if the keeper answers
+ * ANSWER_DONE in time. */
+static bool
+send_plain_request(const struct agent_observer *observer,
+    struct request request, struct moment until, struct answer *ret_answer)
 {
-	struct saved_state_file file;
+	struct why why;
 
-	(void)saved_state_open(resource, &file);
-	file.memory.score_withdrawn = withdrawn;
-	saved_state_close(&file);
+	request.database = observer->resource;
+	return client_ask(&request, until, ret_answer, NULL, 0, &why) ==
+		   CLIENT_ANSWERED &&
+	       ret_answer->kind == ANSWER_DONE;
 }
 
 /*
@@ -275,47 +257,11 @@ withdraw_score(const char *resource, struct moment deadline)
 	struct why why = { "" };
 
 	pacemaker_score_attribute(resource, name);
-	remember_score(resource, true);
+	/* The keeper must set the score again when it is back. */
+	SAVED_STATE_SET(resource, score_withdrawn, true);
 	if (!pacemaker_set_attributes(
 		&score, 1, share_of_time(deadline, SCORE_MS), &why))
 		log_warning("The promotion score stays: %s", why.text);
-}
-
-static bool
-is_primary(const struct agent_facts *facts)
-{
-	enum role role =
-	    facts->answers ? facts->server.role : facts->memory.last_role;
-
-	return role == ROLE_PRIMARY;
-}
-
-/* Returns how long the keeper waits for a restart on this node if the primary
- * dies, or 0 for an immediate failover. */
-static unsigned
-revive_s(const struct opengauss_params *params, const struct agent_facts *facts)
-{
-	struct restart_facts restart = {
-		.is_wanted = strcmp(params->on_primary_failure, "restart") == 0,
-		.limit = params->restart_limit,
-		.window_s = params->restart_window,
-		.now_s = (unsigned)(moment_now().ms / 1000),
-		.restarts = facts->memory.restarts,
-		.begun_s = facts->memory.restarts_begun_s,
-	};
-
-	return decide_restart(&restart) ? params->restart_window : 0;
-}
-
-/*
- * Sets *ret_complaint if a parameter is still invalid because this node has no
- * earlier valid value to replace it.
- */
-static void
-check_params(const struct opengauss_params *params, struct why *ret_complaint)
-{
-	if (params_fit(params, ret_complaint))
-		(void)params_metadatabase_fits(params, ret_complaint);
 }
 
 bool
@@ -331,37 +277,25 @@ keeper_sees(const struct agent_observer *observer, struct moment deadline,
 	} text;
 
 	if (facts->presence != PROCESS_RUNNING ||
-	    !is_done(send_request(observer, &request,
-			 share_of_time(deadline, KEEPER_MS), &answer,
-			 (char *)&text, sizeof(text), &why),
-		&answer, &why) ||
-	    answer.ntext != sizeof(text.seen) || text.seen.pid != facts->pid)
+	    send_request(observer, &request, share_of_time(deadline, KEEPER_MS),
+		&answer, (char *)&text, sizeof(text),
+		&why) != CLIENT_ANSWERED ||
+	    answer.kind != ANSWER_DONE || answer.ntext != sizeof(text.seen) ||
+	    text.seen.pid != facts->pid)
 		return false;
 	facts->server = text.seen.state;
 	facts->answers = true;
 	return true;
 }
 
-/* Sends a request that only names the database. Returns true if the keeper
- * answers ANSWER_DONE in time. */
-static bool
-send_plain_request(const struct agent_observer *observer,
-    enum request_kind kind, int64_t timeout_ms)
-{
-	struct request request = { .kind = kind };
-	struct answer answer;
-	struct why why;
-
-	request.database = observer->resource;
-	return client_ask(&request, moment_after(moment_now(), timeout_ms),
-		   &answer, NULL, 0, &why) == CLIENT_ANSWERED &&
-	       answer.kind == ANSWER_DONE;
-}
-
 bool
 keeper_awaits_failover(const struct agent_observer *observer)
 {
-	return send_plain_request(observer, REQUEST_FAILOVER_WAITS, LATE_MS);
+	struct answer answer;
+
+	return send_plain_request(observer,
+	    (struct request){ .kind = REQUEST_FAILOVER_WAITS },
+	    moment_after(moment_now(), LATE_MS), &answer);
 }
 
 void
@@ -369,9 +303,16 @@ keeper_register(const struct agent_observer *observer,
     enum keeper_occasion occasion, struct moment deadline,
     struct agent_facts *facts)
 {
-	struct request_registration of = { .revive_s = revive_s(
-					       observer->params, facts),
-		.wants_build = decide_repair_is_wanted(facts) };
+	const struct opengauss_params *params = observer->params;
+	struct request_registration of = {
+		/* How long the keeper waits for a restart here if the primary
+		   dies. */
+		.revive_s = decide_restart(params, &facts->memory,
+				(unsigned)(moment_now().ms / 1000))
+				? params->restart_window
+				: 0,
+		.wants_build = decide_repair_is_wanted(facts)
+	};
 	struct request request = { .kind = REQUEST_REGISTER,
 		.registration = &of,
 		.registers = {
@@ -387,7 +328,6 @@ keeper_register(const struct agent_observer *observer,
 	struct answer answer;
 	int64_t most_ms =
 	    observer->needs_keeper ? KEEPER_SILENCE_MS : KEEPER_MS;
-	enum client_outcome outcome;
 
 	/*
 	 * With release=true the instance is being handed back to its
@@ -398,20 +338,23 @@ keeper_register(const struct agent_observer *observer,
 	of.ndatabases = count_databases(&observer->instance);
 	if (facts->is_sick)
 		snprintf(of.sick, sizeof(of.sick), "%.255s", facts->fault.text);
-	outcome = ask_keeper(observer, &request,
+	facts->is_registered = tell_keeper(observer, request,
 	    share_of_time(deadline, most_ms), &answer, &facts->keeper_problem);
-	facts->is_registered =
-	    is_done(outcome, &answer, &facts->keeper_problem);
 	if (facts->is_registered) {
 		facts->around = answer.around;
 		facts->keeps_primary = answer.keeps_primary != 0;
 		facts->awaits_check = answer.awaits_check != 0;
 		facts->keeper_problem = answer.why;
-		if (answer.why.text[0] == '\0')
-			check_params(observer->params, &facts->keeper_problem);
+		/* A parameter may still be invalid, if this node has no earlier
+		 * valid value. */
+		if (answer.why.text[0] == '\0' &&
+		    params_fit(params, &facts->keeper_problem))
+			(void)params_metadatabase_fits(
+			    params, &facts->keeper_problem);
 		if (facts->memory.score_withdrawn)
-			remember_score(observer->resource, false);
-	} else if (!is_primary(facts)) {
+			SAVED_STATE_SET(
+			    observer->resource, score_withdrawn, false);
+	} else if (origin_known_role(facts) != ROLE_PRIMARY) {
 		withdraw_score(observer->resource, deadline);
 	}
 }
@@ -443,8 +386,7 @@ keeper_stand_down(const struct agent_observer *observer, struct moment deadline)
 	struct answer answer;
 	struct why why = { "" };
 
-	if (is_done(ask_keeper(observer, &request,
-			share_of_time(deadline, KEEPER_MS), &answer, &why),
+	if (tell_keeper(observer, request, share_of_time(deadline, KEEPER_MS),
 		&answer, &why))
 		return;
 	log_warning("The keeper could not be told that the database is stopped "
@@ -472,8 +414,7 @@ keeper_claim_task(const struct agent_observer *observer, struct moment deadline,
 	struct answer answer;
 	struct why why = { "" };
 
-	if (!is_done(ask_keeper(observer, &request,
-			 share_of_time(deadline, KEEPER_MS), &answer, &why),
+	if (!tell_keeper(observer, request, share_of_time(deadline, KEEPER_MS),
 		&answer, &why)) {
 		log_warning("What was asked for is not begun: %s", why.text);
 		return false;
@@ -515,18 +456,20 @@ keeper_report_rebuild_error(const struct agent_observer *observer,
 	struct request request = { .kind = REQUEST_REBUILD_ERROR,
 		.rebuild_error.ends_order = ends_order };
 	struct answer answer;
-	struct why why;
 
-	request.database = observer->resource;
 	TEXT_COPY(request.rebuild_error.text, error->text);
-	(void)client_ask(&request, moment_after(moment_now(), KEEPER_MS),
-	    &answer, NULL, 0, &why);
+	(void)send_plain_request(
+	    observer, request, moment_after(moment_now(), KEEPER_MS), &answer);
 }
 
 void
 keeper_report_rebuild_check(const struct agent_observer *observer)
 {
-	(void)send_plain_request(observer, REQUEST_REBUILD_CHECKED, KEEPER_MS);
+	struct answer answer;
+
+	(void)send_plain_request(observer,
+	    (struct request){ .kind = REQUEST_REBUILD_CHECKED },
+	    moment_after(moment_now(), KEEPER_MS), &answer);
 }
 
 void
@@ -536,8 +479,7 @@ keeper_unregister(const struct agent_observer *observer, struct moment deadline)
 	struct answer answer;
 	struct why why = { "" };
 
-	if (is_done(ask_keeper(observer, &request,
-			share_of_time(deadline, KEEPER_MS), &answer, &why),
+	if (tell_keeper(observer, request, share_of_time(deadline, KEEPER_MS),
 		&answer, &why))
 		return;
 	log_warning(
@@ -569,12 +511,9 @@ ask_region(const struct agent_observer *observer, struct moment deadline,
 {
 	struct request request = { .kind = REQUEST_REGION,
 		.region.action = REQUEST_REGION_ROLE };
-	struct why why;
 
-	request.database = observer->resource;
-	return client_ask(&request, moment_within(deadline, REGION_MS),
-		   ret_answer, NULL, 0, &why) == CLIENT_ANSWERED &&
-	       ret_answer->kind == ANSWER_DONE;
+	return send_plain_request(
+	    observer, request, moment_within(deadline, REGION_MS), ret_answer);
 }
 
 enum role
@@ -598,4 +537,13 @@ keeper_region_source(const struct agent_observer *observer,
 		return false;
 	*ret_source = answer.why;
 	return ret_source->text[0] != '\0';
+}
+
+void
+keeper_report_failed_start(const struct agent_observer *observer,
+    struct moment deadline, struct agent_facts *facts, const struct why *why)
+{
+	facts->is_sick = true;
+	facts->fault = *why;
+	keeper_register(observer, KEEPER_USUAL, deadline, facts);
 }

@@ -145,4 +145,9 @@ void keeper_report_rebuild_error(const struct agent_observer *observer,
 /* Reports to the keeper that the ordered rebuild can succeed. */
 void keeper_report_rebuild_check(const struct agent_observer *observer);
 
+/* Reports that the server did not start, so that another node is promoted
+ * without waiting for this one. */
+void keeper_report_failed_start(const struct agent_observer *observer,
+    struct moment deadline, struct agent_facts *facts, const struct why *why);
+
 #endif

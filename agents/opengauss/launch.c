@@ -27,6 +27,7 @@
 #include "gauss/markers/lone_run.h"
 #include "gauss/owner.h"
 #include "gauss/programs/gs_ctl.h"
+#include "gauss/programs/proc_table.h"
 #include "gauss/programs/server_sockets.h"
 #include "gauss/programs/server_start.h"
 #include "gauss/sessions/session.h"
@@ -69,30 +70,19 @@ close_names(const struct agent_observer *observer, struct moment deadline,
 		   SYNC_SETTINGS_NAMES_CLOSED, deadline, why);
 }
 
-static bool
-is_zombie(pid_t pid)
-{
-	char directory[32], text[512];
-	const char *p;
-
-	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
-	if (small_file_read(directory, "stat", text, sizeof(text)) < 0)
-		return false;
-	p = strrchr(text, ')');
-	return p != NULL && strncmp(p, ") Z", 3) == 0;
-}
-
 /* Waits until init has reaped the previous server, because a new one would take
  * the zombie for a running server. There is no event for that. */
 static void
 await_reaped(const struct instance *instance, struct moment deadline)
 {
 	struct moment until = moment_within(deadline, REAPED_MS);
+	struct proc_stat stat;
 	struct pid_file file;
 
 	if (!server_pid_file_read(instance, &file))
 		return;
-	while (is_zombie(file.pid) && moment_left_ms(until, moment_now()) > 0)
+	while (proc_stat_read(file.pid, &stat) && stat.state == 'Z' &&
+	       moment_left_ms(until, moment_now()) > 0)
 		(void)poll(NULL, 0, POLL_MS);
 }
 
@@ -182,24 +172,18 @@ check_start(struct agent_observer *observer, enum launch_until until,
 		   : START_PENDING;
 }
 
-/* Returns true if gs_ctl has reported that the port is in use. It checks the
- * port first, but starts the server in any case. */
-static bool
-gs_ctl_saw_conflict(const struct gs_ctl_child *child)
-{
-	char output[16384];
-
-	return small_file_read(
-		   "/", child->output_path, output, sizeof(output)) > 0 &&
-	       strstr(output, "port conflict when start server") != NULL;
-}
-
 /* Returns true if the server, or gs_ctl before it, could not open a socket. */
 static bool
 is_about_the_port(const char *message, const struct gs_ctl_child *child)
 {
+	char output[16384];
+
+	/* gs_ctl checks the port first, but starts the server in any case. */
 	if (strstr(message, "HINT:") != NULL)
-		return gs_ctl_saw_conflict(child);
+		return small_file_read("/", child->output_path, output,
+			   sizeof(output)) > 0 &&
+		       strstr(output, "port conflict when start server") !=
+			   NULL;
 	return strstr(message, "TCP/IP socket") != NULL ||
 	       strstr(message, "could not bind") != NULL ||
 	       strstr(message, ".s.PGSQL.") != NULL ||
@@ -419,19 +403,6 @@ remember_start(const struct agent_observer *observer, enum role role)
 	saved_state_close(&file);
 }
 
-/* Stores the pid of gs_ctl, so that later actions know that a start is in
- * progress. */
-static void
-remember_gs_ctl(
-    const struct agent_observer *observer, const struct gs_ctl_child *child)
-{
-	struct saved_state_file file;
-
-	(void)saved_state_open(observer->resource, &file);
-	saved_state_keep_helper(&file, child->pid);
-	saved_state_close(&file);
-}
-
 void
 launch_is_over(const struct agent_observer *observer)
 {
@@ -557,7 +528,8 @@ attempt_start(struct agent_observer *observer, enum launch_until until,
 		before, &child, why))
 		return ATTEMPT_NOT_MADE;
 	if (until == LAUNCH_HANDED) {
-		remember_gs_ctl(observer, &child);
+		/* Later actions must know that a start is in progress. */
+		saved_state_keep_helper(observer->resource, child.pid, false);
 		return ATTEMPT_DONE;
 	}
 	up = await_up(observer, &until, &child, &begun, before, why);

@@ -67,22 +67,12 @@ observe_remember_user(const struct agent_observer *observer)
 /* A server that needs longer than this to report its state is slow. */
 #define ANSWER_MS 2000
 
-/* Returns true if the database has run on this node before. Then an error must
- * not be reported as "not installed", after which Pacemaker would never try
- * again. */
-static bool
-has_run_here(const struct opengauss_params *params, const char *resource)
-{
-	static struct last_run last;
-
-	return last_run_read(resource, params->datadir, &last);
-}
-
 enum ocf_status
 observe_open(struct agent_observer *observer,
     const struct opengauss_params *params, const char *resource,
     struct why *why)
 {
+	static struct last_run last;
 	enum ocf_status status;
 	uid_t uid;
 
@@ -96,7 +86,10 @@ observe_open(struct agent_observer *observer,
 	    params->port, uid, &observer->instance, &observer->start_defect);
 	if (status != OCF_SUCCESS)
 		*why = observer->start_defect;
-	if (status == OCF_ERR_INSTALLED && has_run_here(params, resource))
+	/* If the database has run here before, do not report "not installed",
+	 * after which Pacemaker would never try again. */
+	if (status == OCF_ERR_INSTALLED &&
+	    last_run_read(resource, params->datadir, &last))
 		status = OCF_ERR_GENERIC;
 	return status;
 }
@@ -152,50 +145,38 @@ observe_close(struct agent_observer *observer)
 	observer->session = NULL;
 }
 
-static void
-observe_own_copy(pid_t builder, struct agent_facts *facts)
+void
+observe_memory(const struct agent_observer *observer, struct agent_facts *facts)
 {
-	struct proc_activity activity = proc_group_activity(builder);
+	struct saved_state_file file;
 
-	facts->build = BUILD_RUNNING;
-	facts->copy.is_own = true;
-	facts->copy.pid = builder;
-	facts->copy.is_busy = activity.awaits_disk || activity.bytes == 0;
-	facts->copy.kb =
-	    (unsigned)(activity.bytes / 1024 % SAVED_STATE_COUNT_MAX);
+	if (saved_state_open(observer->resource, &file))
+		facts->memory = file.memory;
+	saved_state_close(&file);
 }
 
 static void
 begin_facts(const struct agent_observer *observer, struct agent_facts *facts)
 {
-	struct moment now = moment_now();
-	struct saved_state_file file;
+	unsigned now_s = (unsigned)(moment_now().ms / 1000);
+	struct saved_state_file file = saved_state_read(observer->resource);
+	struct proc_activity activity;
 
 	memset(facts, 0, sizeof(*facts));
-	if (saved_state_open(observer->resource, &file))
-		facts->memory = file.memory;
-	saved_state_close(&file);
-	facts->now_s = (unsigned)(now.ms / 1000);
+	facts->memory = file.memory;
+	facts->now_s = now_s;
 	facts->policy = decide_repair_policy(observer->params);
 	if (!saved_state_helper_runs(&file))
 		return;
-	if (file.memory.rebuilding)
-		observe_own_copy(file.helper, facts);
-	else
-		facts->starts = true;
-}
-
-/* Finds the state and progress of a build. Trusts the saved state if that says
- * that a build runs, because gs_ctl writes its pid file only after a moment. */
-static void
-find_build(const struct agent_observer *observer, struct agent_facts *facts)
-{
-	int percent;
-	enum build_progress progress =
-	    gs_ctl_build_progress(&observer->instance, &percent);
-
-	if (facts->build != BUILD_RUNNING)
-		facts->build = progress;
+	facts->starts = !file.memory.rebuilding;
+	if (facts->starts)
+		return;
+	activity = proc_group_activity(file.helper);
+	facts->copy.is_own = true;
+	facts->copy.pid = file.helper;
+	facts->copy.is_busy = activity.awaits_disk || activity.bytes == 0;
+	facts->copy.kb =
+	    (unsigned)(activity.bytes / 1024 % SAVED_STATE_COUNT_MAX);
 }
 
 static void
@@ -250,6 +231,8 @@ observe_origin(const struct agent_observer *observer,
 void
 observe_process(struct agent_observer *observer, struct agent_facts *ret_facts)
 {
+	int percent;
+
 	begin_facts(observer, ret_facts);
 	ret_facts->start_defect = observer->start_defect;
 	ret_facts->presence =
@@ -260,40 +243,17 @@ observe_process(struct agent_observer *observer, struct agent_facts *ret_facts)
 	}
 	/*
 	 * Check whether "gs_ctl build" runs before the data directory is
-	 * examined: once a build has ended, the data no longer changes.
+	 * examined: once a build has ended, the data no longer changes. Trust
+	 * the saved state first, because gs_ctl writes its pid file only after
+	 * a moment.
 	 */
-	find_build(observer, ret_facts);
+	ret_facts->build =
+	    ret_facts->copy.is_own
+		? BUILD_RUNNING
+		: gs_ctl_build_progress(&observer->instance, &percent);
 	observe_origin(observer, ret_facts->presence, &ret_facts->origin);
 	ret_facts->has_saved_rows =
 	    unlogged_files_saved_at(&observer->instance).bytes != 0;
-}
-
-/*
- * Queries the server over the previous session, which the server may have
- * closed since.
- */
-static bool
-query_open_session(struct agent_observer *observer, struct moment deadline,
-    struct server_state *ret_server)
-{
-	if (observer->session != NULL &&
-	    session_state(observer->session, deadline, ret_server, NULL))
-		return true;
-	observe_close(observer);
-	return false;
-}
-
-/*
- * Returns true if the socket's lock file belongs to an unrelated user. Any user
- * can create it in /tmp while it is missing.
- */
-static bool
-belongs_to_other_user(const struct instance *instance, const char *path)
-{
-	struct stat st;
-
-	return lstat(path, &st) == 0 && st.st_uid != 0 &&
-	       st.st_uid != instance->uid;
 }
 
 /*
@@ -308,11 +268,14 @@ is_socket_of_other_instance(
 {
 	const struct instance *instance = &observer->instance;
 	char path[PATH_MAX + 48], text[512];
+	struct stat st;
 	long pid;
 
 	snprintf(path, sizeof(path), "%s/.s.PGSQL.%u.lock",
 	    instance->socket_dir, instance->port);
-	if (belongs_to_other_user(instance, path) ||
+	/* Any user can create the lock file in /tmp while it is missing. */
+	if ((lstat(path, &st) == 0 && st.st_uid != 0 &&
+		st.st_uid != instance->uid) ||
 	    owner_file_read(instance, path, text, sizeof(text)) < 0)
 		return false;
 	pid = strtol(text, NULL, 10);
@@ -331,6 +294,7 @@ query_new_session(struct agent_observer *observer, struct moment deadline,
 	struct why why = { "" };
 	bool answers = false;
 
+	observe_close(observer);
 	if (is_socket_of_other_instance(observer, facts))
 		return false;
 	facts->failure = SESSION_NO_ANSWER;
@@ -361,9 +325,11 @@ observe_database(struct agent_observer *observer, struct moment deadline,
 		observe_close(observer);
 		return;
 	}
-	ret_facts->answers =
-	    query_open_session(observer, until, &ret_facts->server) ||
-	    query_new_session(observer, until, ret_facts);
+	/* The server may have closed the previous session. */
+	ret_facts->answers = (observer->session != NULL &&
+				 session_state(observer->session, until,
+				     &ret_facts->server, NULL)) ||
+			     query_new_session(observer, until, ret_facts);
 	if (ret_facts->answers)
 		return;
 	/* The server may have exited meanwhile. */

@@ -64,6 +64,10 @@ void observe_close(struct agent_observer *observer);
 bool observe_open_remains(struct agent_observer *observer,
     const struct opengauss_params *params, const char *resource);
 
+/* Reads the saved state into facts->memory again. */
+void observe_memory(
+    const struct agent_observer *observer, struct agent_facts *facts);
+
 /* Checks the process, the files and the saved state, but does not query the
  * database. */
 void observe_process(

@@ -9,6 +9,18 @@ origin_forbids_start(const struct data_origin *origin)
 	return origin->half_built || origin->superseded;
 }
 
+enum role
+origin_known_role(const struct agent_facts *facts)
+{
+	return facts->answers ? facts->server.role : facts->memory.last_role;
+}
+
+bool
+origin_is_standby(enum role role)
+{
+	return role == ROLE_STANDBY || role == ROLE_CASCADE_STANDBY;
+}
+
 bool
 decide_origin_is_foreign(const struct agent_facts *facts)
 {

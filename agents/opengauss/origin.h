@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 
+#include "gauss/db_state.h"
 #include "gauss/decide_overwrite.h"
 #include "lib/why.h"
 
@@ -44,6 +45,12 @@ struct data_origin {
 };
 
 bool origin_forbids_start(const struct data_origin *origin);
+
+/* Returns the role that the server reports, or else the last known one. */
+enum role origin_known_role(const struct agent_facts *facts);
+
+/* Returns true for a standby or a cascade standby. */
+bool origin_is_standby(enum role role);
 
 /*
  * Classifies this node's data by what would be lost with it, as the input of

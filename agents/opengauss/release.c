@@ -84,11 +84,22 @@ release_is_requested(const struct agent_observer *observer)
 	return observer->params->release || lstat(path, &stat) == 0;
 }
 
-static void
-name_file(const struct agent_observer *observer, const char *suffix,
-    char ret_name[128])
+struct settings_file {
+	char path[256];
+	const char *name;
+};
+
+/* Names the resource's file with this suffix. Returns true if it exists. */
+static bool
+find_file(
+    const char *resource, const char *suffix, struct settings_file *ret_file)
 {
-	snprintf(ret_name, 128, "%.90s.%s", observer->resource, suffix);
+	struct stat stat;
+
+	snprintf(ret_file->path, sizeof(ret_file->path), DIRECTORY "/%.90s.%s",
+	    resource, suffix);
+	ret_file->name = ret_file->path + sizeof(DIRECTORY);
+	return lstat(ret_file->path, &stat) == 0;
 }
 
 static void
@@ -99,39 +110,17 @@ init_former(struct former *former)
 		former->settings[i].name = owned[i].name;
 }
 
-static bool
-is_remembered(const char *file)
-{
-	char path[256];
-	struct stat stat;
-
-	snprintf(path, sizeof(path), "%s/%s", DIRECTORY, file);
-	return lstat(path, &stat) == 0;
-}
-
-/* Writes the setting with quotes, as for postgresql.conf. Returns its length,
- * or 0 for a value with control characters, which is omitted. */
-static size_t
-write_setting(const struct conf_setting *setting, char *ret_text, size_t size)
-{
-	ssize_t n =
-	    conf_text_set("", setting->name, setting->value, ret_text, size);
-
-	return n > 0 ? (size_t)n : 0;
-}
-
 void
 release_remember(const struct agent_observer *observer)
 {
 	static struct former former;
 	struct why why = { "" };
-	char file[128];
+	struct settings_file file;
 	size_t n = 0;
 	int error;
 
-	name_file(observer, BEFORE, file);
 	if (params_are_lite(observer->params) || observer->params->release ||
-	    is_remembered(file))
+	    find_file(observer->resource, BEFORE, &file))
 		return;
 	init_former(&former);
 	/*
@@ -143,11 +132,16 @@ release_remember(const struct agent_observer *observer)
 		former.settings, NOWNED, &why) ||
 	    strcmp(former.settings[0].value, SYNC_SETTINGS_NAMES_CLOSED) == 0)
 		return;
-	for (unsigned i = 0; i < NOWNED; i++)
-		if (former.settings[i].found)
-			n += write_setting(&former.settings[i], former.text + n,
-			    sizeof(former.text) - n);
-	error = small_file_write(DIRECTORY, file, former.text, n);
+	for (unsigned i = 0; i < NOWNED; i++) {
+		const struct conf_setting *setting = &former.settings[i];
+		ssize_t length = conf_text_set("", setting->name,
+		    setting->value, former.text + n, sizeof(former.text) - n);
+
+		/* A value with control characters is omitted. */
+		if (setting->found && length > 0)
+			n += (size_t)length;
+	}
+	error = small_file_write(DIRECTORY, file.name, former.text, n);
 	if (error != 0)
 		log_warning("What %s says of synchronous standbys cannot be "
 			    "kept for later: %s",
@@ -157,23 +151,10 @@ release_remember(const struct agent_observer *observer)
 void
 release_remember_defaults(const char *resource)
 {
-	char file[128];
+	struct settings_file file;
 
-	snprintf(file, sizeof(file), "%.90s." BEFORE, resource);
-	if (!is_remembered(file))
-		(void)small_file_write(DIRECTORY, file, "", 0);
-}
-
-static void
-mark_restored(const struct agent_observer *observer)
-{
-	char from[256], to[256], file[128];
-
-	name_file(observer, BEFORE, file);
-	snprintf(from, sizeof(from), "%s/%s", DIRECTORY, file);
-	name_file(observer, RESTORED, file);
-	snprintf(to, sizeof(to), "%s/%s", DIRECTORY, file);
-	(void)rename(from, to);
+	if (!find_file(resource, BEFORE, &file))
+		(void)small_file_write(DIRECTORY, file.name, "", 0);
 }
 
 static bool
@@ -181,17 +162,17 @@ restore_settings(const struct agent_observer *observer, struct moment deadline,
     const char **ret_names, struct why *why)
 {
 	static struct former former;
-	char file[128];
+	struct settings_file file;
 	ssize_t n;
 
-	name_file(observer, BEFORE, file);
-	if (!is_remembered(file))
-		name_file(observer, RESTORED, file);
+	if (!find_file(observer->resource, BEFORE, &file))
+		(void)find_file(observer->resource, RESTORED, &file);
 	init_former(&former);
-	n = small_file_read(DIRECTORY, file, former.text, sizeof(former.text));
+	n = small_file_read(
+	    DIRECTORY, file.name, former.text, sizeof(former.text));
 	if (n < 0 && n != -ENOENT)
-		return why_fail(why, "cannot read %s/%s: %s", DIRECTORY, file,
-		    strerror((int)-n));
+		return why_fail(why, "cannot read %s/%s: %s", DIRECTORY,
+		    file.name, strerror((int)-n));
 	if (n >= 0)
 		conf_file_parse(former.text, former.settings, NOWNED);
 	*ret_names = former.settings[0].found ? former.settings[0].value
@@ -258,8 +239,10 @@ void
 release_do(struct agent_observer *observer, struct moment deadline)
 {
 	struct why why = { "" };
+	struct settings_file before, restored;
 	const char *names;
 
+	(void)find_file(observer->resource, RESTORED, &restored);
 	/* Unregister first; otherwise the keeper would change
 	 * synchronous_standby_names again. */
 	keeper_unregister(observer, deadline);
@@ -269,8 +252,8 @@ release_do(struct agent_observer *observer, struct moment deadline)
 		log_error("The settings of synchronous standbys are not as "
 			  "they were: %s",
 		    why.text);
-	else
-		mark_restored(observer);
+	else if (find_file(observer->resource, BEFORE, &before))
+		(void)rename(before.path, restored.path);
 	log_info("The database in %s is left to its administrator, and goes on",
 	    observer->instance.datadir);
 }

@@ -43,33 +43,6 @@
 #include "protocol/params.h"
 
 /*
- * Renames this node's files at the locations of the source's tablespaces,
- * because the build would delete them. Returns false and sets *why if that is
- * impossible.
- */
-static bool
-clear_tablespaces(const struct agent_observer *observer,
-    const struct agent_facts *facts, struct why *why)
-{
-	static struct last_run parts;
-
-	strcpy(parts.tablespaces, facts->inspection.tablespaces);
-	return no_data_keep_parts(
-	    observer->resource, &observer->instance, &parts, why);
-}
-
-static bool
-has_space_for_copy(const struct copy_facts *copy, struct why *why)
-{
-	if (decide_copy_fits_beside(copy))
-		return true;
-	if (copy->has_short_disk)
-		return why_fail(why, "one of its disks is too full");
-	return why_fail(why, "%u MB are free, the primary has %u MB",
-	    copy->free_mb, copy->needed_mb);
-}
-
-/*
  * Sets the node attribute from which "gaussha restore" learns the new name of
  * the old data directory, or why it could not be renamed.
  */
@@ -91,11 +64,19 @@ static bool
 can_keep(const struct agent_observer *observer, const struct agent_facts *facts,
     struct last_run *ret_last, struct why *why)
 {
-	why_set(why, "no copy of this node's settings is stored");
-	return last_run_read(
-		   observer->resource, observer->params->datadir, ret_last) &&
-	       kept_directory_can_move(&observer->instance, why) &&
-	       has_space_for_copy(&facts->inspection.copy, why);
+	const struct copy_facts *copy = &facts->inspection.copy;
+
+	if (!last_run_read(
+		observer->resource, observer->params->datadir, ret_last))
+		return why_fail(
+		    why, "no copy of this node's settings is stored");
+	if (!kept_directory_can_move(&observer->instance, why))
+		return false;
+	if (copy->has_short_disk)
+		return why_fail(why, "one of its disks is too full");
+	return decide_copy_fits_beside(copy) ||
+	       why_fail(why, "%u MB are free, the primary has %u MB",
+		   copy->free_mb, copy->needed_mb);
 }
 
 static void
@@ -220,92 +201,6 @@ repair_isolate_copies(const struct instance *instance)
  * (gauss/files/outside_parts.h).
  */
 
-enum region_name {
-	/*
-	 * Nothing more is needed; always the result in a cluster without
-	 * regions.
-	 */
-	REGION_NAME_FITS,
-	/*
-	 * pgxc_node_name has been set, but the existing tablespaces are stored
-	 * under another name.
-	 */
-	REGION_NAME_NEEDS_FULL_BUILD,
-	/* The source's name is unknown; the reason was logged. */
-	REGION_NAME_UNKNOWN,
-};
-
-/*
- * The possible source nodes are tried twice, with these timeouts: the short one
- * keeps a node that is off from using up the time, and the long one is for a
- * slow node.
- */
-static const int64_t patience_ms[] = { 700, 3000 };
-
-struct peer_question {
-	struct peer_address peer;
-	bool needs_primary;
-};
-
-static bool
-parse_name(void *name, const char *const columns[])
-{
-	return columns[0] != NULL && snprintf(name, TABLESPACE_NAME_MAX, "%s",
-					 columns[0]) < TABLESPACE_NAME_MAX;
-}
-
-static void
-query_name_in_child(const struct instance *instance, const void *argument,
-    struct moment deadline, void *ret_name)
-{
-	const struct peer_question *question = argument;
-	enum session_failure failure;
-	struct server_state state;
-	struct session *session = session_open_peer(
-	    instance, &question->peer, deadline, &failure, NULL);
-
-	if (session != NULL && session_state(session, deadline, &state, NULL) &&
-	    (state.role == ROLE_PRIMARY || !question->needs_primary))
-		(void)session_ask(session, deadline,
-		    "select current_setting('" TABLESPACE_NAME_SETTING "')", 1,
-		    parse_name, ret_name, NULL);
-	session_close(session);
-}
-
-static bool
-is_source(const struct peer_address *peer, const char *source)
-{
-	char pattern[sizeof(peer->host) + 16];
-
-	snprintf(pattern, sizeof(pattern), "remotehost=%s ", peer->host);
-	return source[0] == '\0' || strstr(source, pattern) != NULL;
-}
-
-static bool
-query_source_name(const struct instance *instance, const char *source,
-    struct moment deadline, char ret_name[TABLESPACE_NAME_MAX])
-{
-	struct peer_address peers[PEERS_MAX];
-	unsigned npeers = 0;
-
-	if (!replconninfo_read(instance, peers, &npeers, NULL))
-		return false;
-	for (unsigned i = 0; i < 2 * npeers; i++) {
-		struct peer_question question = { peers[i % npeers],
-			source[0] == '\0' };
-
-		if (!is_source(&question.peer, source) ||
-		    !owner_call(instance, query_name_in_child, &question,
-			moment_within(deadline, patience_ms[i / npeers]),
-			ret_name, TABLESPACE_NAME_MAX))
-			continue;
-		ret_name[TABLESPACE_NAME_MAX - 1] = '\0';
-		if (outside_parts_is_node_name(ret_name))
-			return true;
-	}
-	return false;
-}
-
 static bool
 set_node_name(const struct instance *instance, const char *name,
     struct moment deadline, struct why *why)
@@ -327,10 +222,15 @@ set_node_name(const struct instance *instance, const char *name,
  * Sets pgxc_node_name to that of the build's source. source is "remotehost=...
  * remoteport=...", or "" for the primary. If the old data is to be kept, that
  * must be done first, because it needs the old name.
+ *
+ * Returns false if the source's name is unknown and the build must wait. A
+ * rebuild that an administrator has ordered does not wait, because the order
+ * would be lost; gaussha check reports a wrong name.
  */
-static enum region_name
-copy_source_name(const struct agent_observer *observer, const char *source,
-    struct moment deadline)
+static bool
+adopt_source_name(const struct agent_observer *observer,
+    const struct agent_facts *facts, const char *source, struct moment deadline,
+    bool *needs_full_build)
 {
 	const struct instance *instance = &observer->instance;
 	int64_t left_ms = moment_left_ms(deadline, moment_now());
@@ -338,19 +238,21 @@ copy_source_name(const struct agent_observer *observer, const char *source,
 	char name[TABLESPACE_NAME_MAX];
 
 	if (observer->params->regions[0] == '\0')
-		return REGION_NAME_FITS;
-	if (!query_source_name(
+		return true;
+	if (!copy_facts_query_name(
 		instance, source, moment_after(deadline, -left_ms / 3), name) ||
 	    !set_node_name(instance, name, deadline, &why)) {
 		log_warning(
 		    "The standby cannot take the pgxc_node_name of the source of its rebuild: %s",
 		    why.text);
-		return REGION_NAME_UNKNOWN;
+		return facts->around.task == REQUEST_TASK_REBUILD;
 	}
-	return outside_parts_find_node_name(instance->datadir, name).other[0] ==
-		       '\0'
-		   ? REGION_NAME_FITS
-		   : REGION_NAME_NEEDS_FULL_BUILD;
+	/* The existing tablespaces may be stored under another name. */
+	*needs_full_build =
+	    source[0] == '\0' &&
+	    outside_parts_find_node_name(instance->datadir, name).other[0] !=
+		'\0';
+	return true;
 }
 
 /*
@@ -420,41 +322,6 @@ choose_build_mode(const struct agent_observer *observer,
 	return keeper_region_source(observer, deadline, ret_source);
 }
 
-/*
- * Gives this node the pgxc_node_name of the build's source. Returns false if
- * that name is unknown and the build must wait. A rebuild that an administrator
- * has ordered does not wait, because the order would be lost; gaussha check
- * reports a wrong name.
- */
-static bool
-adopt_source_name(const struct agent_observer *observer,
-    const struct agent_facts *facts, const char *source, struct moment deadline,
-    const char **mode)
-{
-	enum region_name name = copy_source_name(observer, source, deadline);
-
-	if (name == REGION_NAME_NEEDS_FULL_BUILD && source[0] == '\0')
-		*mode = BUILD_FULL;
-	return name != REGION_NAME_UNKNOWN ||
-	       facts->around.task == REQUEST_TASK_REBUILD;
-}
-
-/*
- * Stores the pid of gs_ctl and the flag rebuilding in one write. Otherwise
- * another action could see only the pid, and assume that this gs_ctl is
- * starting the server.
- */
-static void
-remember_builder(const struct agent_observer *observer, pid_t builder)
-{
-	struct saved_state_file file;
-
-	(void)saved_state_open(observer->resource, &file);
-	file.memory.rebuilding = true;
-	saved_state_keep_helper(&file, builder);
-	saved_state_close(&file);
-}
-
 static void
 log_begun_copy(const char *source, unsigned tries)
 {
@@ -474,21 +341,27 @@ static bool
 begin_data_copy(struct agent_observer *observer,
     const struct agent_facts *facts, struct moment deadline, struct why *why)
 {
+	static struct last_run parts;
 	unsigned tries = decide_repair_tries(facts);
 	struct gs_ctl_child child;
 	struct why source;
+	bool needs_full_build = false;
 	const char *mode;
 
 	/*
-	 * Move files out of the tablespaces' locations only before the first
-	 * try: after a failed build, they contain only what that build has
-	 * left.
+	 * Rename this node's files at the locations of the source's
+	 * tablespaces, because the build would delete them. Do so only before
+	 * the first try: after a failed build, they contain only what that
+	 * build has left.
 	 */
+	strcpy(parts.tablespaces, facts->inspection.tablespaces);
 	if (facts->inspection.is_empty && tries == 0 &&
-	    !clear_tablespaces(observer, facts, why))
+	    !no_data_keep_parts(
+		observer->resource, &observer->instance, &parts, why))
 		return false;
 	if (!choose_build_mode(observer, facts, deadline, &mode, &source) ||
-	    !adopt_source_name(observer, facts, source.text, deadline, &mode))
+	    !adopt_source_name(
+		observer, facts, source.text, deadline, &needs_full_build))
 		return why_fail(
 		    why, "its source is not known, or does not answer");
 	if (!conf_included_park(&observer->instance, deadline, why) ||
@@ -499,10 +372,10 @@ begin_data_copy(struct agent_observer *observer,
 	(void)lone_run_check(&observer->instance, observer->resource, NULL);
 	if (!halt(observer, HALT_ENDED, moment_after(moment_now(), BRIEF_MS),
 		why) ||
-	    !gs_ctl_begin_build(
-		&observer->instance, mode, source.text, &child, why))
+	    !gs_ctl_begin_build(&observer->instance,
+		needs_full_build ? BUILD_FULL : mode, source.text, &child, why))
 		return false;
-	remember_builder(observer, child.pid);
+	saved_state_keep_helper(observer->resource, child.pid, true);
 	log_begun_copy(source.text, tries);
 	return true;
 }
@@ -547,22 +420,6 @@ repair_finish_directory(const struct agent_observer *observer)
 		log_warning("%s", why.text);
 	if (!conf_included_return(&observer->instance, &why))
 		log_warning("%s", why.text);
-}
-
-/*
- * Preserves data that a rebuild must not overwrite: renames the data directory
- * and creates a new one.
- */
-static bool
-make_kept_copy(struct agent_observer *observer, const struct agent_facts *facts,
-    struct moment deadline, struct why *why)
-{
-	if (facts->memory.held == 0)
-		log_warning("The data is not overwritten: it %s",
-		    decide_overwrite_text(decide_origin_content(facts)));
-	return facts->origin.superseded
-		   ? keep_superseded_data(observer, facts, deadline, why)
-		   : stop_and_keep_data(observer, facts, deadline, why);
 }
 
 static bool
@@ -625,7 +482,6 @@ static void
 start_repaired_server(struct agent_observer *observer,
     const struct agent_facts *facts, struct moment deadline)
 {
-	struct saved_state_file file;
 	struct why why;
 
 	repair_finish_directory(observer);
@@ -635,9 +491,7 @@ start_repaired_server(struct agent_observer *observer,
 		deadline, &why))
 		return;
 	log_warning("%s", why.text);
-	(void)saved_state_open(observer->resource, &file);
-	file.memory.start_deferred = false;
-	saved_state_close(&file);
+	SAVED_STATE_SET(observer->resource, start_deferred, false);
 }
 
 /*
@@ -679,8 +533,16 @@ repair_act(enum repair_action action, struct agent_observer *observer,
 		    fenced_marker_forbids(&inspection->error);
 		break;
 	case REPAIR_DO_KEEP:
-		inspection->is_immovable = !make_kept_copy(
-		    observer, facts, deadline, &inspection->error);
+		if (facts->memory.held == 0)
+			log_warning("The data is not overwritten: it %s",
+			    decide_overwrite_text(
+				decide_origin_content(facts)));
+		inspection->is_immovable =
+		    facts->origin.superseded
+			? !keep_superseded_data(
+			      observer, facts, deadline, &inspection->error)
+			: !stop_and_keep_data(
+			      observer, facts, deadline, &inspection->error);
 		return !inspection->is_immovable;
 	case REPAIR_DO_COPY:
 		inspection->has_failed = !begin_data_copy(

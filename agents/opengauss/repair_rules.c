@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agents/opengauss/facts.h"
+#include "agents/opengauss/origin.h"
 #include "lib/why.h"
 #include "protocol/params.h"
 
@@ -11,8 +12,7 @@ static bool
 is_up_and_unusable(const struct agent_facts *facts)
 {
 	return facts->presence == PROCESS_RUNNING && facts->answers &&
-	       (facts->server.role == ROLE_STANDBY ||
-		   facts->server.role == ROLE_CASCADE_STANDBY) &&
+	       origin_is_standby(facts->server.role) &&
 	       (db_detail_needs_build(facts->server.detail) ||
 		   decide_origin_is_foreign(facts));
 }
@@ -37,12 +37,9 @@ is_down_and_unusable(const struct agent_facts *facts)
 bool
 decide_repair_is_ordered(const struct agent_facts *facts)
 {
-	enum role role =
-	    facts->answers ? facts->server.role : facts->memory.last_role;
-
 	return facts->is_registered &&
 	       facts->around.task == REQUEST_TASK_REBUILD &&
-	       role != ROLE_PRIMARY &&
+	       origin_known_role(facts) != ROLE_PRIMARY &&
 	       (facts->presence == PROCESS_RUNNING || is_server_down(facts));
 }
 

@@ -68,18 +68,6 @@ static const struct repair_transition repair_transitions[] = {
 	{ REPAIR_COPYING, REPAIR_ON_STALL, REPAIR_WAITING, REPAIR_DO_END_COPY },
 };
 
-/* The step to which each interruption leads, whatever the current step is. */
-static const struct {
-	enum repair_step next;
-	bool defers_start;
-} repair_interruptions[] = {
-	[REPAIR_BY_STOP] = { REPAIR_IDLE, false },
-	[REPAIR_BY_START] = { REPAIR_IDLE, false },
-	[REPAIR_BY_LAUNCH] = { REPAIR_STARTING, false },
-	[REPAIR_BY_DEFERRED_LAUNCH] = { REPAIR_STARTING, true },
-	[REPAIR_BY_FOUND_COPY] = { REPAIR_COPYING, false },
-};
-
 const struct repair_transition *
 decide_repair(const struct agent_facts *facts)
 {
@@ -115,9 +103,14 @@ void
 repair_note_interruption(enum repair_interruption interruption, unsigned now_s,
     struct memory *memory)
 {
-	enter_step(repair_interruptions[interruption].next, now_s, memory);
-	memory->start_deferred =
-	    repair_interruptions[interruption].defers_start;
+	enum repair_step step = REPAIR_STARTING;
+
+	if (interruption == REPAIR_BY_STOP || interruption == REPAIR_BY_START)
+		step = REPAIR_IDLE;
+	else if (interruption == REPAIR_BY_FOUND_COPY)
+		step = REPAIR_COPYING;
+	enter_step(step, now_s, memory);
+	memory->start_deferred = interruption == REPAIR_BY_DEFERRED_LAUNCH;
 	memory->rebuilding = memory->repair == REPAIR_COPYING;
 }
 
@@ -278,67 +271,43 @@ repair_note_facts(const struct agent_facts *facts, struct memory *memory)
 const char *
 repair_step_text(enum repair_step step)
 {
-	switch (step) {
-	case REPAIR_IDLE:
-		return "idle";
-	case REPAIR_STARTING:
-		return "starting";
-	case REPAIR_WAITING:
-		return "waiting";
-	case REPAIR_CHECKING:
-		return "checking";
-	case REPAIR_REFUSED:
-		return "refused";
-	case REPAIR_COPYING:
-		return "copying";
-	}
-	return "unknown";
+	static const char *const texts[] = {
+		[REPAIR_IDLE] = "idle",
+		[REPAIR_STARTING] = "starting",
+		[REPAIR_WAITING] = "waiting",
+		[REPAIR_CHECKING] = "checking",
+		[REPAIR_REFUSED] = "refused",
+		[REPAIR_COPYING] = "copying",
+	};
+
+	return texts[step];
 }
 
 const char *
 repair_event_text(enum repair_event event)
 {
-	switch (event) {
-	case REPAIR_ON_NEED:
-		return "a rebuild is needed or ordered";
-	case REPAIR_ON_NO_NEED:
-		return "no rebuild is needed";
-	case REPAIR_ON_DAMAGE:
-		return "the data is damaged";
-	case REPAIR_ON_SERVICE:
-		return "the server is in service";
-	case REPAIR_ON_EXIT:
-		return "the dead server has exited";
-	case REPAIR_ON_FAILED_START:
-		return "the server is down";
-	case REPAIR_ON_STARTABLE:
-		return "the data may start";
-	case REPAIR_ON_MANUAL_COPY:
-		return "a copy runs already";
-	case REPAIR_ON_UNCHECKED_ORDER:
-		return "the order must be checked";
-	case REPAIR_ON_PERMIT:
-		return "the rebuild is permitted";
-	case REPAIR_ON_NO_PERMIT:
-		return "the permission has ended";
-	case REPAIR_ON_HOLD:
-		return "an administrator must decide";
-	case REPAIR_ON_FAILED_CHECK:
-		return "the copy cannot begin";
-	case REPAIR_ON_GATE_KEEP:
-		return "the data must be kept";
-	case REPAIR_ON_GATE_OPEN:
-		return "the data may be overwritten";
-	case REPAIR_ON_PAUSE_OVER:
-		return "the pause is over";
-	case REPAIR_ON_COPY_DONE:
-		return "the copy is complete";
-	case REPAIR_ON_COPY_FAILED:
-		return "the copy has failed";
-	case REPAIR_ON_NEW_PRIMARY:
-		return "the primary has changed";
-	case REPAIR_ON_STALL:
-		return "the copy makes no progress";
-	}
-	return "unknown";
+	static const char *const texts[] = {
+		[REPAIR_ON_NEED] = "a rebuild is needed or ordered",
+		[REPAIR_ON_NO_NEED] = "no rebuild is needed",
+		[REPAIR_ON_DAMAGE] = "the data is damaged",
+		[REPAIR_ON_SERVICE] = "the server is in service",
+		[REPAIR_ON_EXIT] = "the dead server has exited",
+		[REPAIR_ON_FAILED_START] = "the server is down",
+		[REPAIR_ON_STARTABLE] = "the data may start",
+		[REPAIR_ON_MANUAL_COPY] = "a copy runs already",
+		[REPAIR_ON_UNCHECKED_ORDER] = "the order must be checked",
+		[REPAIR_ON_PERMIT] = "the rebuild is permitted",
+		[REPAIR_ON_NO_PERMIT] = "the permission has ended",
+		[REPAIR_ON_HOLD] = "an administrator must decide",
+		[REPAIR_ON_FAILED_CHECK] = "the copy cannot begin",
+		[REPAIR_ON_GATE_KEEP] = "the data must be kept",
+		[REPAIR_ON_GATE_OPEN] = "the data may be overwritten",
+		[REPAIR_ON_PAUSE_OVER] = "the pause is over",
+		[REPAIR_ON_COPY_DONE] = "the copy is complete",
+		[REPAIR_ON_COPY_FAILED] = "the copy has failed",
+		[REPAIR_ON_NEW_PRIMARY] = "the primary has changed",
+		[REPAIR_ON_STALL] = "the copy makes no progress",
+	};
+
+	return texts[event];
 }

@@ -341,7 +341,6 @@ void
 repairer_leave(struct agent_observer *observer, struct agent_facts *facts)
 {
 	const char *program = log_name();
-	struct saved_state_file file;
 	sigset_t blocked;
 	int fd, result = -1;
 
@@ -351,9 +350,7 @@ repairer_leave(struct agent_observer *observer, struct agent_facts *facts)
 	 * Read the saved state again, because launch() may have changed the
 	 * repair's step.
 	 */
-	if (saved_state_open(observer->resource, &file))
-		facts->memory = file.memory;
-	saved_state_close(&file);
+	observe_memory(observer, facts);
 	if (facts->memory.repair == REPAIR_IDLE &&
 	    facts->memory.last_role == ROLE_PRIMARY)
 		return;

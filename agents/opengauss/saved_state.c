@@ -19,6 +19,7 @@
 #include "lib/run_file.h"
 #include "lib/text.h"
 #include "protocol/files.h"
+#include "protocol/params.h"
 
 #define TEXT_MAX 2048
 #define LOCK_MS  1000
@@ -39,7 +40,7 @@ parse_count(const char *text, unsigned *ret_count)
 	return true;
 }
 
-enum line_kind { COUNT, FLAG, STEP, TEXT, ROLE, HELPER };
+enum state_line_kind { COUNT, FLAG, STEP, TEXT, ROLE, HELPER };
 
 /* When a line is written: always, or only under these conditions. */
 enum { ALWAYS = 0, IF_SET = 1, IF_REPAIRING = 2 };
@@ -50,7 +51,7 @@ enum { ALWAYS = 0, IF_SET = 1, IF_REPAIRING = 2 };
 /* The lines of the file, each "KEY VALUE". */
 static const struct state_line {
 	const char *key;
-	enum line_kind kind;
+	enum state_line_kind kind;
 	unsigned when;
 	size_t offset, size;
 } lines[] = {
@@ -219,6 +220,16 @@ saved_state_close(struct saved_state_file *file)
 	file->fd = -1;
 }
 
+struct saved_state_file
+saved_state_read(const char *resource)
+{
+	struct saved_state_file file;
+
+	(void)saved_state_open(resource, &file);
+	saved_state_close(&file);
+	return file;
+}
+
 void
 saved_state_learn(const char *resource, const struct agent_facts *facts,
     struct monitor_result was)
@@ -236,16 +247,22 @@ saved_state_learn(const char *resource, const struct agent_facts *facts,
 	saved_state_close(&file);
 }
 
+/*
+ * Stores the pid and the flag rebuilding in one write. Otherwise another action
+ * could see only the pid, and assume that this gs_ctl is starting the server.
+ */
 void
-saved_state_keep_helper(struct saved_state_file *file, pid_t pid)
+saved_state_keep_helper(const char *resource, pid_t pid, bool builds)
 {
+	struct saved_state_file file;
 	struct proc_stat stat;
 
-	file->helper = 0;
-	if (!proc_stat_read(pid, &stat))
-		return;
-	file->helper = pid;
-	file->helper_begun = stat.began_ticks;
+	(void)saved_state_open(resource, &file);
+	file.memory.rebuilding |= builds;
+	file.helper = proc_stat_read(pid, &stat) ? pid : 0;
+	if (file.helper != 0)
+		file.helper_begun = stat.began_ticks;
+	saved_state_close(&file);
 }
 
 /*
@@ -289,27 +306,30 @@ saved_state_end_helper(struct saved_state_file *file)
 	file->helper = 0;
 }
 
-static bool
-is_window_over(const struct restart_facts *facts)
+/* Returns the number of restarts in the present time window. */
+static unsigned
+recent_restarts(const struct opengauss_params *params,
+    const struct memory *memory, unsigned now_s)
 {
-	return facts->restarts == 0 || facts->now_s < facts->begun_s ||
-	       facts->now_s - facts->begun_s >= facts->window_s;
+	return now_s >= memory->restarts_begun_s &&
+		       now_s - memory->restarts_begun_s < params->restart_window
+		   ? memory->restarts
+		   : 0;
 }
 
 bool
-decide_restart(const struct restart_facts *facts)
+decide_restart(const struct opengauss_params *params,
+    const struct memory *memory, unsigned now_s)
 {
-	unsigned restarts = is_window_over(facts) ? 0 : facts->restarts;
-
-	return facts->is_wanted && restarts < facts->limit;
+	return strcmp(params->on_primary_failure, "restart") == 0 &&
+	       recent_restarts(params, memory, now_s) < params->restart_limit;
 }
 
 void
-decide_restart_count(struct restart_facts *facts)
+decide_restart_count(const struct opengauss_params *params,
+    struct memory *memory, unsigned now_s)
 {
-	if (is_window_over(facts)) {
-		facts->begun_s = facts->now_s;
-		facts->restarts = 0;
-	}
-	facts->restarts++;
+	memory->restarts = recent_restarts(params, memory, now_s) + 1;
+	if (memory->restarts == 1)
+		memory->restarts_begun_s = now_s;
 }

@@ -18,6 +18,8 @@
 #include "agents/opengauss/facts.h"
 #include "lib/own_files.h"
 
+struct opengauss_params;
+
 /* Each resource has its own set of files below /run. */
 
 #define RUN_DIR OWN_DIRECTORY_RUN
@@ -50,6 +52,18 @@ bool saved_state_open(const char *resource, struct saved_state_file *ret_file);
 /* Writes the data if it has changed, and releases the lock. */
 void saved_state_close(struct saved_state_file *file);
 
+/* Returns the saved state, without a lock on it. */
+struct saved_state_file saved_state_read(const char *resource);
+
+/* Changes one member of the saved struct memory. */
+#define SAVED_STATE_SET(resource, member, value)                               \
+	do {                                                                   \
+		struct saved_state_file saved;                                 \
+		(void)saved_state_open(resource, &saved);                      \
+		saved.memory.member = (value);                                 \
+		saved_state_close(&saved);                                     \
+	} while (0)
+
 /* Results of a monitor. saved_state_learn() counts how often they occur in a
  * row. */
 struct monitor_result {
@@ -75,7 +89,7 @@ int saved_state_format(
  * check whether it still runs, and kill it. A forgotten gs_ctl could start,
  * promote or build the instance after it was stopped.
  */
-void saved_state_keep_helper(struct saved_state_file *file, pid_t pid);
+void saved_state_keep_helper(const char *resource, pid_t pid, bool builds);
 bool saved_state_helper_runs(const struct saved_state_file *file);
 void saved_state_end_helper(struct saved_state_file *file);
 
@@ -88,20 +102,11 @@ void saved_state_end_helper(struct saved_state_file *file);
  * restart of the keeper or of Pacemaker does not.
  */
 
-struct restart_facts {
-	bool is_wanted; /* on_primary_failure=restart */
-	unsigned limit, window_s;
-	unsigned now_s; /* seconds since boot */
-	/*
-	 * The number of restarts in the present time window, and when that
-	 * window began.
-	 */
-	unsigned restarts, begun_s;
-};
-
-bool decide_restart(const struct restart_facts *facts);
+bool decide_restart(const struct opengauss_params *params,
+    const struct memory *memory, unsigned now_s);
 
 /* Counts a restart that begins now. */
-void decide_restart_count(struct restart_facts *facts);
+void decide_restart_count(const struct opengauss_params *params,
+    struct memory *memory, unsigned now_s);
 
 #endif

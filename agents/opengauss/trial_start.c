@@ -128,11 +128,9 @@ trial_start_has_other_cause(const struct agent_observer *observer)
 static bool
 has_died_of_other_cause(const struct agent_observer *observer)
 {
-	struct saved_state_file file;
+	struct saved_state_file file = saved_state_read(observer->resource);
 	struct start_failure failure;
 
-	(void)saved_state_open(observer->resource, &file);
-	saved_state_close(&file);
 	examination_read_crash(observer, file.memory.launched_s, &failure);
 	return decide_untried_is_cleared(&list, &failure);
 }

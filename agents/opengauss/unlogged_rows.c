@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "agents/opengauss/observe.h"
+#include "agents/opengauss/origin.h"
 #include "gauss/files/small_file.h"
 #include "gauss/files/unlogged_files.h"
 #include "gauss/owner.h"
@@ -127,7 +128,7 @@ unlogged_rows_tidy(
 {
 	struct lsn saved_at = unlogged_files_saved_at(instance);
 	const enum role role = facts->server.role;
-	bool is_standby = role == ROLE_STANDBY || role == ROLE_CASCADE_STANDBY;
+	bool is_standby = origin_is_standby(role);
 	struct why why;
 
 	if (saved_at.bytes == 0 ||

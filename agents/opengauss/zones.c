@@ -47,11 +47,9 @@ read_zone(const struct agent_observer *observer, const char *node,
 	struct moment now = moment_now();
 	unsigned now_s = (unsigned)(now.ms / 1000) + 1;
 	char value[ATTRIBUTE_MAX];
-	struct saved_state_file file;
+	struct saved_state_file file = saved_state_read(observer->resource);
 	bool is_read = false;
 
-	(void)saved_state_open(observer->resource, &file);
-	saved_state_close(&file);
 	strcpy(ret_zone, file.memory.zone);
 	if (is_fresh(&file.memory, now_s) && !must_refresh)
 		return;

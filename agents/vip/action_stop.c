@@ -156,38 +156,6 @@ reset_while_here(struct moment deadline, const struct vip_facts *facts)
 	reset_connections(&facts->target, deadline, true);
 }
 
-/*
- * Starts the process that sends a TCP reset to clients which still connect to
- * the removed address. If that fails, those clients only wait longer, until
- * their timeout.
- */
-static void
-refuse_late_clients(
-    const struct client_reset *reset, const char *text, int lock_fd)
-{
-	struct why why = { "" };
-
-	if (reset->nlisteners > 0 && !client_reset_begin(reset, lock_fd, &why))
-		log_info(
-		    "New connections to %s are not refused, so clients wait: %s",
-		    text, why.text);
-}
-
-/*
- * Opens the packet sockets that catch clients of the address. This must precede
- * the reset of their connections, because clients reconnect within a fraction
- * of a millisecond.
- */
-static void
-listen_for_latecomers(struct client_reset *reset, const struct vip_facts *facts)
-{
-	struct why why = { "" };
-
-	if (!client_reset_listen(reset, facts, &why))
-		log_info("Not all new connections to %s will be refused: %s",
-		    facts->target.text, why.text);
-}
-
 /* Removes the address. Holds its lock all the time, so that no announcement
  * follows the removal. */
 static bool
@@ -196,6 +164,7 @@ release_address(const struct vip_params *params, struct vip_facts *facts,
 {
 	struct client_reset reset = { 0 };
 	struct moment until = moment_within(deadline, LOCK_MS);
+	struct why problem;
 	int lock_fd;
 	bool gone;
 
@@ -204,29 +173,23 @@ release_address(const struct vip_params *params, struct vip_facts *facts,
 		log_warning(
 		    "Another process still announces %s", facts->target.text);
 	if (params->reset_connections) {
-		listen_for_latecomers(&reset, facts);
+		/* Listen first, because clients reconnect within a fraction of
+		 * a millisecond. */
+		if (!client_reset_listen(&reset, facts, &problem))
+			log_info(
+			    "Not all new connections to %s will be refused: %s",
+			    facts->target.text, problem.text);
 		reset_while_here(deadline, facts);
 	}
 	gone = remove_everywhere(deadline, facts, why);
-	if (gone)
-		refuse_late_clients(&reset, facts->target.text, lock_fd);
+	if (gone && reset.nlisteners > 0 &&
+	    !client_reset_begin(&reset, lock_fd, &problem))
+		log_info(
+		    "New connections to %s are not refused, so clients wait: %s",
+		    facts->target.text, problem.text);
 	client_reset_close(&reset);
 	background_unlock_address(lock_fd);
 	return gone;
-}
-
-/*
- * Keeps the address until the primary has finished a checkpoint, so that the
- * primary's stop takes less time: Pacemaker removes the address before it stops
- * the primary, and clients wait from then on.
- */
-static void
-serve_until_checkpoint(const struct vip_params *params,
-    const struct vip_facts *facts, struct moment deadline)
-{
-	if (decide_health(facts, NULL) == OCF_SUCCESS)
-		address_permit_await_checkpoint(params->database,
-		    moment_share(deadline, moment_now(), CHECKPOINT_SHARE));
 }
 
 /* Removes the address from all interfaces of this host, because the next holder
@@ -244,7 +207,15 @@ action_stop(const void *params_any, const struct call *call, struct why *why)
 	if (!observe_host(&target, call->deadline, &facts, why))
 		return OCF_ERR_GENERIC;
 	was_here = facts.nholders > 0;
-	serve_until_checkpoint(params, &facts, call->deadline);
+	/*
+	 * Keep the address until the primary has finished a checkpoint, so that
+	 * the primary's stop takes less time: Pacemaker removes the address
+	 * before it stops the primary, and clients wait from then on.
+	 */
+	if (decide_health(&facts, NULL) == OCF_SUCCESS)
+		address_permit_await_checkpoint(
+		    params->database, moment_share(call->deadline, moment_now(),
+					  CHECKPOINT_SHARE));
 	if (was_here && !release_address(params, &facts, call->deadline, why))
 		return OCF_ERR_GENERIC;
 	/* There may be connections left from an address that was removed by

@@ -32,7 +32,6 @@ enum { FIN = 0x01, SYN = 0x02, RST = 0x04, ACK = 0x10 };
 struct segment {
 	struct ip from, to;
 	const uint8_t *tcp;
-	size_t ntcp;   /* bytes of the TCP part that were captured */
 	size_t length; /* original length: header and data */
 };
 
@@ -53,19 +52,6 @@ put_be(uint8_t *at, unsigned size, uint32_t value)
 		at[i] = (uint8_t)value;
 }
 
-/*
- * Records where the packet's TCP header and data are. They had `length` bytes,
- * of which `size` were captured.
- */
-static void
-set_text(struct segment *segment, const uint8_t *at, size_t size, size_t length)
-{
-	segment->tcp = at;
-	segment->length = length;
-	/* Any bytes beyond length are padding. */
-	segment->ntcp = size < length ? size : length;
-}
-
 static bool
 parse4(const uint8_t *bytes, size_t size, struct segment *segment)
 {
@@ -81,7 +67,8 @@ parse4(const uint8_t *bytes, size_t size, struct segment *segment)
 		return false;
 	ip_from_bytes(AF_INET, bytes + 12, 4, &segment->from);
 	ip_from_bytes(AF_INET, bytes + 16, 4, &segment->to);
-	set_text(segment, bytes + head, size - head, whole - head);
+	segment->tcp = bytes + head;
+	segment->length = whole - head;
 	return true;
 }
 
@@ -94,8 +81,8 @@ parse6(const uint8_t *bytes, size_t size, struct segment *segment)
 		return false;
 	ip_from_bytes(AF_INET6, bytes + 8, 16, &segment->from);
 	ip_from_bytes(AF_INET6, bytes + 24, 16, &segment->to);
-	set_text(
-	    segment, bytes + IP6_HEAD, size - IP6_HEAD, get_be(bytes + 4, 2));
+	segment->tcp = bytes + IP6_HEAD;
+	segment->length = get_be(bytes + 4, 2);
 	return true;
 }
 
@@ -112,7 +99,8 @@ parse_segment(const struct ip *departed, const uint8_t *bytes, size_t size,
 		return false;
 	if (!ip_equal(&segment->to, departed) ||
 	    !ip_is_usable(&segment->from) ||
-	    ip_equal(&segment->from, departed) || segment->ntcp < TCP_HEAD)
+	    ip_equal(&segment->from, departed) ||
+	    bytes + size - segment->tcp < TCP_HEAD)
 		return false;
 	head = (size_t)(segment->tcp[12] >> 4) * 4;
 	return head >= TCP_HEAD && head <= segment->length;
@@ -164,8 +152,18 @@ build_tcp(const struct segment *segment, uint8_t *tcp)
 }
 
 static size_t
-build4(const struct segment *segment, uint8_t *bytes)
+build_ip(const struct segment *segment, uint8_t *bytes)
 {
+	if (segment->to.family == AF_INET6) {
+		memset(bytes, 0, IP6_HEAD);
+		bytes[0] = 6 << 4;
+		put_be(bytes + 4, 2, TCP_HEAD);
+		bytes[6] = IPPROTO_TCP;
+		bytes[7] = HOPS;
+		memcpy(bytes + 8, segment->to.bytes, 16);
+		memcpy(bytes + 24, segment->from.bytes, 16);
+		return IP6_HEAD;
+	}
 	memset(bytes, 0, IP4_HEAD);
 	bytes[0] = 4 << 4 | IP4_HEAD / 4;
 	put_be(bytes + 2, 2, IP4_HEAD + TCP_HEAD);
@@ -177,26 +175,6 @@ build4(const struct segment *segment, uint8_t *bytes)
 	put_be(bytes + 10, 2,
 	    ip_checksum_end(ip_checksum_add(0, bytes, IP4_HEAD)));
 	return IP4_HEAD;
-}
-
-static size_t
-build6(const struct segment *segment, uint8_t *bytes)
-{
-	memset(bytes, 0, IP6_HEAD);
-	bytes[0] = 6 << 4;
-	put_be(bytes + 4, 2, TCP_HEAD);
-	bytes[6] = IPPROTO_TCP;
-	bytes[7] = HOPS;
-	memcpy(bytes + 8, segment->to.bytes, 16);
-	memcpy(bytes + 24, segment->from.bytes, 16);
-	return IP6_HEAD;
-}
-
-static size_t
-build_ip(const struct segment *segment, uint8_t *bytes)
-{
-	return segment->to.family == AF_INET ? build4(segment, bytes)
-					     : build6(segment, bytes);
 }
 
 size_t
@@ -347,19 +325,6 @@ enum {
 	NUDGE_MS = 700,
 };
 
-static bool
-open_listener(struct reset_listener *listener, const struct link *link,
-    const struct ip *ip, struct why *why)
-{
-	listener->link = *link;
-	if (!packet_open_segments(&listener->segments, link, ip, why))
-		return false;
-	if (packet_open(&listener->neighbours, link, ip->family, why))
-		return true;
-	packet_close(&listener->segments);
-	return false;
-}
-
 bool
 client_reset_listen(
     struct client_reset *reset, const struct vip_facts *facts, struct why *why)
@@ -368,6 +333,8 @@ client_reset_listen(
 
 	reset->ip = facts->target.ip;
 	for (unsigned i = 0; i < facts->nholders; i++) {
+		struct reset_listener *listener =
+		    &reset->listeners[reset->nlisteners];
 		const struct link *link = &facts->holders[i].link;
 
 		/*
@@ -376,11 +343,16 @@ client_reset_listen(
 		 */
 		if (!link->resolves)
 			continue;
-		if (open_listener(&reset->listeners[reset->nlisteners], link,
-			&reset->ip, why))
+		listener->link = *link;
+		if (packet_open_segments(
+			&listener->segments, link, &reset->ip, why) &&
+		    packet_open(
+			&listener->neighbours, link, reset->ip.family, why)) {
 			reset->nlisteners++;
-		else
-			all = false;
+			continue;
+		}
+		packet_close(&listener->segments);
+		all = false;
 	}
 	return all;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/vip/params.h"
 
+#include <arpa/inet.h>
 #include <stddef.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -23,31 +24,20 @@ parse_length(const char *text)
 	return length <= 128 ? length : 0;
 }
 
-/*
- * Returns the prefix length of a netmask, such as 24 for 255.255.255.0, or 0 if
- * the mask is not contiguous.
- */
-static unsigned
-length_of_mask(const struct ip *mask)
-{
-	unsigned length = 0;
-
-	while (length < 32 && mask->bytes[length / 8] & 0x80 >> length % 8)
-		length++;
-	for (unsigned bit = length; bit < 32; bit++)
-		if (mask->bytes[bit / 8] & 0x80 >> bit % 8)
-			return 0;
-	return length;
-}
-
 static unsigned
 parse_netmask(const char *text)
 {
 	struct ip mask;
+	uint32_t hosts;
 
-	if (ip_parse(text, &mask) && mask.family == AF_INET)
-		return length_of_mask(&mask);
-	return parse_length(text);
+	if (!ip_parse(text, &mask) || mask.family != AF_INET)
+		return parse_length(text);
+	memcpy(&hosts, mask.bytes, sizeof(hosts));
+	hosts = ~ntohl(hosts);
+	/* A mask such as 255.255.255.0 must be contiguous. */
+	return (hosts & (hosts + 1)) == 0
+		   ? 32 - (unsigned)__builtin_popcount(hosts)
+		   : 0;
 }
 
 /* Parses "192.0.2.10/24". ret_prefix is 0 if there is no prefix length. */

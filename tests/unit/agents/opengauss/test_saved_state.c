@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "protocol/params.h"
 #include "tests/unit/check.h"
 
 static struct saved_state_file
@@ -67,12 +68,20 @@ nothing_is_remembered_of_nonsense(void)
 	CHECK_EQ(file.memory.last_role, ROLE_UNKNOWN);
 }
 
+struct restart_facts {
+	struct opengauss_params params;
+	struct memory memory;
+	unsigned now_s;
+};
+
 static struct restart_facts
 ten_in_three_minutes(void)
 {
-	return (struct restart_facts){
-		.is_wanted = true, .limit = 10, .window_s = 180, .now_s = 5000
-	};
+	return (
+	    struct restart_facts){ .params = { .on_primary_failure = "restart",
+				       .restart_limit = 10,
+				       .restart_window = 180 },
+		.now_s = 5000 };
 }
 
 static void
@@ -80,9 +89,9 @@ a_primary_is_restarted_only_where_that_is_wanted(void)
 {
 	struct restart_facts facts = ten_in_three_minutes();
 
-	CHECK(decide_restart(&facts));
-	facts.is_wanted = false;
-	CHECK(!decide_restart(&facts));
+	CHECK(decide_restart(&facts.params, &facts.memory, facts.now_s));
+	facts.params.on_primary_failure = "failover";
+	CHECK(!decide_restart(&facts.params, &facts.memory, facts.now_s));
 }
 
 static void
@@ -91,17 +100,19 @@ after_so_many_another_takes_over_until_the_window_is_over(void)
 	struct restart_facts facts = ten_in_three_minutes();
 
 	for (unsigned i = 0; i < 10; i++) {
-		CHECK(decide_restart(&facts));
-		decide_restart_count(&facts);
+		CHECK(
+		    decide_restart(&facts.params, &facts.memory, facts.now_s));
+		decide_restart_count(&facts.params, &facts.memory, facts.now_s);
 		facts.now_s += 17;
 	}
-	CHECK(!decide_restart(&facts));
+	CHECK(!decide_restart(&facts.params, &facts.memory, facts.now_s));
 	facts.now_s = 5000 + 179;
-	CHECK(!decide_restart(&facts));
+	CHECK(!decide_restart(&facts.params, &facts.memory, facts.now_s));
 	facts.now_s = 5000 + 180;
-	CHECK(decide_restart(&facts));
-	decide_restart_count(&facts);
-	CHECK(IS_EQ(facts.restarts, 1) && IS_EQ(facts.begun_s, 5180));
+	CHECK(decide_restart(&facts.params, &facts.memory, facts.now_s));
+	decide_restart_count(&facts.params, &facts.memory, facts.now_s);
+	CHECK(IS_EQ(facts.memory.restarts, 1) &&
+	      IS_EQ(facts.memory.restarts_begun_s, 5180));
 }
 
 static void
@@ -109,8 +120,8 @@ a_limit_of_none_is_failover(void)
 {
 	struct restart_facts facts = ten_in_three_minutes();
 
-	facts.limit = 0;
-	CHECK(!decide_restart(&facts));
+	facts.params.restart_limit = 0;
+	CHECK(!decide_restart(&facts.params, &facts.memory, facts.now_s));
 }
 
 static void
@@ -118,9 +129,9 @@ a_clock_that_was_set_back_by_a_boot_begins_a_window(void)
 {
 	struct restart_facts facts = ten_in_three_minutes();
 
-	facts.restarts = 10;
-	facts.begun_s = 9000;
-	CHECK(decide_restart(&facts));
+	facts.memory.restarts = 10;
+	facts.memory.restarts_begun_s = 9000;
+	CHECK(decide_restart(&facts.params, &facts.memory, facts.now_s));
 }
 
 /* Whatever comes when, never more than limit in any window that was begun. */
@@ -134,11 +145,15 @@ over_many_sequences_the_bound_holds(void)
 		for (unsigned i = 0; i < 60; i++) {
 			state = state * 1103515245u + 12345u;
 			facts.now_s += (state >> 16) % 40;
-			if (!decide_restart(&facts))
+			if (!decide_restart(
+				&facts.params, &facts.memory, facts.now_s))
 				continue;
-			decide_restart_count(&facts);
-			CHECK_LE(facts.restarts, facts.limit);
-			CHECK_LT(facts.now_s - facts.begun_s, facts.window_s);
+			decide_restart_count(
+			    &facts.params, &facts.memory, facts.now_s);
+			CHECK_LE(
+			    facts.memory.restarts, facts.params.restart_limit);
+			CHECK_LT(facts.now_s - facts.memory.restarts_begun_s,
+			    facts.params.restart_window);
 		}
 	}
 }
