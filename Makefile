@@ -150,9 +150,14 @@ $(BUILD)/fence_gaussha: $(BUILD)/agents/fence_gaussha/main.o $(call archives,age
 $(BUILD)/finding_rows.c: packaging/finding_rows doc/faults/findings.md doc/zh/faults/findings.zh.md
 	@mkdir -p $(@D)
 	$(Q)$< $(DOCDIR) >$@.new && mv $@.new $@
-$(BUILD)/finding_rows.o: $(BUILD)/finding_rows.c
+$(BUILD)/json_tables.c: packaging/json_tables cli/cluster/keeper_status.h cli/remote/remote_commands.h \
+                        cli/settings/settings_reply.h
+	@mkdir -p $(@D)
+	$(Q)awk -f $^ >$@.new && mv $@.new $@
+GENERATED := $(BUILD)/finding_rows.o $(BUILD)/json_tables.o
+$(GENERATED): %.o: %.c
 	$(Q)$(CC) $(ALL_CFLAGS) -c $< -o $@
-$(call archives,cli): $(BUILD)/finding_rows.o
+$(call archives,cli): $(GENERATED)
 
 # What the command links.  The daemons and the agents stay without GLib, which aborts
 # when memory runs out and starts threads.

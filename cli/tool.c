@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/tool.h"
 
+#include <errno.h>
 #include <stddef.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 #include "cli/terminal/progress.h"
 #include "lib/run.h"
@@ -47,4 +51,38 @@ tool_run(const char *const argv[], struct run *run_it, struct why *why)
 {
 	return tool_run_into(
 	    argv, moment_after(moment_now(), TOOL_MS), run_it, NULL, 0, why);
+}
+
+int
+tool_make_input(const char *text, struct why *why)
+{
+	int fd = memfd_create("input", MFD_CLOEXEC);
+
+	if (fd >= 0 &&
+	    pwrite(fd, text, strlen(text), 0) == (ssize_t)strlen(text))
+		return fd;
+	why_set(why, "cannot create a file in memory: %s", strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	return -1;
+}
+
+/* du fails if a file vanishes meanwhile, but still prints the total in its last
+ * line. */
+int64_t
+tool_measure_kb(const char *path, uid_t uid, gid_t gid, struct moment deadline)
+{
+	const char *const argv[] = { "du", "-sk", "--", path, NULL };
+	struct run tool = { .argv = argv,
+		.directory = "/",
+		.uid = uid,
+		.gid = gid,
+		.deadline = deadline };
+	const char *sum;
+
+	(void)run_visibly(&tool, NULL);
+	sum = strrchr(tool.output, '\t');
+	while (sum != NULL && sum > tool.output && sum[-1] != '\n')
+		sum--;
+	return sum == NULL ? 0 : strtoll(sum, NULL, 10);
 }

@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <sys/types.h>
 
 #include "lib/moment.h"
 
@@ -26,5 +27,14 @@ bool tool_run(const char *const argv[], struct run *run_it, struct why *why);
  */
 bool tool_run_into(const char *const argv[], struct moment deadline,
     struct run *run_it, char *ret_text, size_t size, struct why *why);
+
+/* Returns the descriptor of a file in memory with this text, for a program's
+ * stdin, or -1. */
+int tool_make_input(const char *text, struct why *why);
+
+/* Returns the size of a directory, measured as this user (0: the caller), or 0.
+ */
+int64_t tool_measure_kb(
+    const char *path, uid_t uid, gid_t gid, struct moment deadline);
 
 #endif

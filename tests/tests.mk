@@ -194,7 +194,7 @@ FUZZED := $(patsubst %.c,build-fuzz/%.o,$(call sources,$(filter-out agents/openg
 build-fuzz/%.o: %.c
 	@mkdir -p $(@D)
 	$(Q)clang $(FUZZ_FLAGS) $(LIBRARIES) -c $< -o $@
-build-fuzz/all.a: $(FUZZED) build-fuzz/$(BUILD)/finding_rows.o
+build-fuzz/all.a: $(FUZZED) $(GENERATED:%=build-fuzz/%)
 	$(Q)rm -f $@ && ar rcs $@ $^
 build-fuzz/fuzz_%: tests/fuzz/fuzz_%.c build-fuzz/all.a
 	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $(LIBRARIES) $< build-fuzz/all.a -o $@ \

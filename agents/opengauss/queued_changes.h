@@ -3,7 +3,7 @@
  * queued_changes.h - applies the changes that gaussha set and gaussha hba have
  * queued for this node while it was off or being built.
  *
- * The program gaussha does the work (cli/settings/settings_part.h). The agent
+ * The program gaussha does the work (cli/settings/settings_part.c). The agent
  * only searches Pacemaker's file for such a change, which needs no process. A
  * failure never fails the action.
  */

@@ -5,7 +5,10 @@
  * read.  That needs no cluster, and only the rights of the database's owner.
  * The command also lists and deletes copies.
  */
+#include <dirent.h>
 #include <errno.h>
+#include <glib.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,15 +16,17 @@
 #include <unistd.h>
 
 #include "backup/restore/restore_observe.h"
-#include "cli/admin/copy_list.h"
 #include "cli/arguments.h"
 #include "cli/cluster/cib.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
+#include "cli/remote/remote.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
+#include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/tablespaces.h"
 #include "gauss/files/trusted_path.h"
@@ -70,8 +75,7 @@ find_gausshome(const char *path)
 		if (last_run_read_owner(
 			resource->name, resource->datadir, &last) &&
 		    strlen(last.directory) > longest &&
-		    strncmp(path, last.directory, strlen(last.directory)) ==
-			0) {
+		    g_str_has_prefix(path, last.directory)) {
 			longest = strlen(last.directory);
 			gausshome = resource->gausshome;
 		}
@@ -205,14 +209,6 @@ struct deletion {
 };
 
 static bool
-is_unpacked_backup(const char *path)
-{
-	const char *suffix = strrchr(path, '.');
-
-	return suffix != NULL && strcmp(suffix, RESTORE_SUFFIX) == 0;
-}
-
-static bool
 observe_deletion(void *context, struct why *why)
 {
 	struct deletion *deletion = context;
@@ -223,7 +219,7 @@ observe_deletion(void *context, struct why *why)
 		    "%.300s: %s on this node; gaussha copy list shows the node of each copy",
 		    deletion->typed, strerror(errno));
 	if (!kept_directory_is_copy(deletion->path) &&
-	    !is_unpacked_backup(deletion->path))
+	    !g_str_has_suffix(deletion->path, RESTORE_SUFFIX))
 		return why_fail(why,
 		    "%.300s is not a kept copy, which is named DATADIR.before-TIME",
 		    deletion->path);
@@ -300,6 +296,178 @@ static const struct driver_command delete_command = {
 	.act = delete_copy,
 };
 
+/* gaussha copy list also shows the backups that gaussha restore has unpacked
+ * and not used. */
+
+#define MEASURE_MS 100000
+
+static void
+add_copy(const struct instance *copy, const char *datadir,
+    struct moment deadline, struct json *data)
+{
+	const size_t n = strlen(datadir);
+	const char *path = copy->datadir;
+	bool is_unpacked;
+
+	if (strncmp(path, datadir, n) != 0)
+		return;
+	is_unpacked = strcmp(path + n, RESTORE_SUFFIX) == 0 ||
+		      strcmp(path + n, RESTORE_TRIAL_SUFFIX) == 0;
+	if (!is_unpacked && (!kept_directory_is_copy(path) ||
+				kept_directory_origin_length(path) != n))
+		return;
+	json_open(data, NULL, '{');
+	envelope_add_members(data, &listed_copy_table,
+	    &(struct listed_copy){ NULL, path,
+		tool_measure_kb(path, copy->uid, copy->gid, deadline),
+		is_unpacked, process_runs_server(copy) });
+	json_close(data, '}');
+}
+
+/*
+ * Adds to the reply the kept copies (former data directories) that lie beside
+ * the data directory. Reads the parent directory as the database's owner; if
+ * the owner cannot read it, no copy can have been made there.
+ */
+static void
+add_copies(
+    const struct last_run *last, struct moment deadline, struct json *data)
+{
+	static struct instance copy;
+	const char *datadir = last->directory, *slash = strrchr(datadir, '/');
+	const int nparent = slash == NULL ? 0 : (int)(slash - datadir) + 1;
+	struct owner_euid saved;
+	struct dirent **entries;
+	int n;
+
+	copy.uid = last->uid;
+	copy.gid = last->gid;
+	snprintf(copy.datadir, PATH_MAX, "%.*s", nparent, datadir);
+	if (!owner_euid_switch(&copy, &saved))
+		return;
+	n = scandir(copy.datadir, &entries, NULL, alphasort);
+	owner_euid_restore(&saved);
+	for (int i = 0; i < n; i++) {
+		if (snprintf(copy.datadir, PATH_MAX, "%.*s%s", nparent, datadir,
+			entries[i]->d_name) < PATH_MAX)
+			add_copy(&copy, datadir, deadline, data);
+		free(entries[i]);
+	}
+	if (n >= 0)
+		free(entries);
+}
+
+static bool
+serve_list(const void *arguments, struct json *data, struct why *why)
+{
+	const struct moment deadline = moment_after(moment_now(), MEASURE_MS);
+	static struct last_run last;
+	static struct cib cib;
+
+	(void)arguments;
+	if (!cib_query_resources(&cib, why)) {
+		why_prefix(why, "Pacemaker's configuration cannot be read");
+		return false;
+	}
+	json_open(data, "copies", '[');
+	for (unsigned i = 0; i < cib.ndatabases; i++)
+		if (last_run_read_owner(
+			cib.databases[i].name, cib.databases[i].datadir, &last))
+			add_copies(&last, deadline, data);
+	json_close(data, ']');
+	return true;
+}
+
+const struct envelope_command copy_list_command = {
+	.name = "list-copies",
+	.timeout_s = MEASURE_MS / 1000 + 20,
+	.data = &copy_reply_table,
+	.serve = serve_list,
+};
+
+/* Prints one row without table.h, whose cells would cut a long path. */
+static void
+print_copy(const char *node, int width, const struct listed_copy *copy)
+{
+	char size[32] = "?";
+
+	if (copy->kb >= 10 * 1024 * 1024)
+		snprintf(size, sizeof(size), "%" PRId64 " GB",
+		    copy->kb / 1024 / 1024);
+	else if (copy->kb > 0)
+		snprintf(
+		    size, sizeof(size), "%" PRId64 " MB", copy->kb / 1024 + 1);
+	output_line_format(stdout, "%-*s  %7s  %s  %s  %s", width, node, size,
+	    language_pad(
+		copy->is_unpacked ? _("unpacked backup") : _("former data"),
+		-15),
+	    language_pad(copy->has_server ? "running" : "stopped", -7),
+	    copy->path);
+}
+
+static int
+compare_nodes(const void *a, const void *b)
+{
+	const struct remote_node *const *one = a, *const *other = b;
+
+	return strverscmp((*one)->name, (*other)->name);
+}
+
+static unsigned
+print_copies(struct remote_node *const all[], unsigned nnodes)
+{
+	int width = (int)strlen("node");
+	unsigned ncopies = 0;
+
+	for (unsigned i = 0; i < nnodes; i++)
+		width = MAX(width, (int)strlen(all[i]->name));
+	for (unsigned i = 0; i < nnodes; i++) {
+		const struct copy_reply *reply = all[i]->data;
+
+		for (const struct listed_copy *copy =
+			 reply != NULL ? reply->copies : NULL;
+		     copy != NULL; copy = copy->next) {
+			if (ncopies++ == 0)
+				printf("%s  %s  %s  %s  %s\n",
+				    language_pad("node", -width),
+				    language_pad("size", 7),
+				    language_pad("content", -15),
+				    language_pad("server", -7), _("path"));
+			print_copy(all[i]->name, width, copy);
+		}
+	}
+	return ncopies;
+}
+
+static bool
+list_copies(struct why *why)
+{
+	static struct remote_nodes nodes;
+	struct remote_node *all[SETTINGS_NODES_MAX + 1];
+	unsigned n = 0, nsilent = 0;
+
+	if (!driver_require_root(
+		_("copy list asks all nodes: run it as root"), why))
+		return false;
+	(void)remote_read(&nodes);
+	EACH_REMOTE (node, &nodes)
+		all[n++] = node;
+	qsort(all, n, sizeof(struct remote_node *), compare_nodes);
+	progress_begin("measuring the copies");
+	remote_ask_all(&nodes, &copy_list_command, NULL);
+	for (unsigned i = 0; i < n; i++)
+		if (!all[i]->has_succeeded) {
+			output_line_format(stderr, "%s is not listed: %s",
+			    all[i]->name, all[i]->why.text);
+			nsilent++;
+		}
+	progress_end();
+	if (print_copies(all, n) == 0 && nsilent == 0)
+		language_print(stdout, "No node has a kept copy.\n");
+	(void)fflush(stdout);
+	return nsilent == 0 || why_fail(why, "the list may be incomplete");
+}
+
 static bool
 check_operands(const struct arguments *arguments, struct why *why)
 {
@@ -327,12 +495,10 @@ command_copy(const struct arguments *arguments)
 	const bool opens = strcmp(arguments->operand, "open") == 0;
 	struct why why;
 
-	if (!check_operands(arguments, &why)) {
-		(void)output_failure(&why);
-		return STATUS_USAGE;
-	}
+	if (!check_operands(arguments, &why))
+		return output_usage_error("%s", why.text);
 	if (strcmp(arguments->operand, "list") == 0)
-		return copy_list_print(&why) ? 0 : output_failure(&why);
+		return list_copies(&why) ? 0 : output_failure(&why);
 	deletion.typed = arguments->second;
 	if (strcmp(arguments->operand, "delete") == 0)
 		return driver_run(&delete_command, &deletion, arguments, true);

@@ -15,22 +15,12 @@
 #include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/items.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/terminal/language.h"
 #include "cli/tool.h"
 #include "lib/run.h"
 
 #define RELOAD_MS 60000
-
-struct declare_request {
-	const char *gateway; /* the declared address; "" to withdraw */
-	bool writes;         /* if false, the change is only tested */
-};
-
-/* The node's state before the request. */
-struct declare_reply {
-	/* Both corosync.conf and the running Corosync are as requested. */
-	bool is_done;
-};
 
 static bool
 edit_text(const char *text, const void *arguments,
@@ -54,19 +44,6 @@ edit_text(const char *text, const void *arguments,
 	return items_have(present.gateways, request->gateway);
 }
 
-static const struct json_row request_rows[] = {
-	JSON_VALUE_ROW(declare_request, gateway),
-	JSON_VALUE_ROW(declare_request, writes),
-};
-static const struct json_table request_table =
-    JSON_TABLE(declare_request, request_rows);
-
-static const struct json_row reply_rows[] = {
-	JSON_VALUE_ROW(declare_reply, is_done),
-};
-static const struct json_table reply_table =
-    JSON_TABLE(declare_reply, reply_rows);
-
 static bool
 serve_part(const void *arguments, struct json *data, struct why *why)
 {
@@ -81,7 +58,7 @@ serve_part(const void *arguments, struct json *data, struct why *why)
 	if (running.refusal.text[0] != '\0' || !settings_read(&file))
 		return why_fail(
 		    why, "corosync.conf cannot be read: corosync -t says why");
-	envelope_add_members(data, &reply_table,
+	envelope_add_members(data, &declare_reply_table,
 	    &(struct declare_reply){
 		running.is_single == is_single &&
 		declaration_of(&file).is_single == is_single });
@@ -93,8 +70,8 @@ serve_part(const void *arguments, struct json *data, struct why *why)
 const struct envelope_command declare_node_command = {
 	.name = "declare",
 	.timeout_s = 90,
-	.arguments = &request_table,
-	.data = &reply_table,
+	.arguments = &declare_request_table,
+	.data = &declare_reply_table,
 	.serve = serve_part,
 };
 
@@ -114,9 +91,9 @@ declare_explain(const char *gateway)
 enum declare_act { ACT_WRITE = 1, ACT_RELOAD };
 
 struct declare_run {
-	bool is_single;
+	bool is_single, is_examined;
 	char gateway[NODE_CONF_NAME_MAX];
-	struct corosync_change nodes;
+	struct remote_nodes nodes;
 };
 
 static bool
@@ -126,7 +103,7 @@ ask_nodes(struct declare_run *it, bool writes, struct why *why)
 		it->is_single ? it->gateway : "", writes
 	};
 
-	corosync_change_ask(&it->nodes, &declare_node_command, &request);
+	remote_ask_all(&it->nodes, &declare_node_command, &request);
 	return decide_corosync_change_replies(&it->nodes, true, why);
 }
 
@@ -158,23 +135,20 @@ observe(void *state, struct why *why)
 {
 	struct declare_run *it = state;
 
-	if (it->nodes.n > 0)
+	if (it->is_examined)
 		return ask_nodes(it, false, why);
-	if (examine_cluster(it, why))
-		return true;
-	why_prefix(why, "nothing was changed");
-	return false;
+	it->is_examined = examine_cluster(it, why);
+	if (!it->is_examined)
+		why_prefix(why, "nothing was changed");
+	return it->is_examined;
 }
 
 static const char *
-find_pending(const struct corosync_change *nodes)
+find_pending(const struct remote_nodes *nodes)
 {
-	for (unsigned i = 0; i < nodes->n; i++) {
-		const struct declare_reply *reply = nodes->list[i].remote->data;
-
-		if (!reply->is_done)
-			return nodes->list[i].remote->name;
-	}
+	EACH_REMOTE (node, nodes)
+		if (!((const struct declare_reply *)node->data)->is_done)
+			return node->name;
 	return NULL;
 }
 

@@ -9,10 +9,6 @@
 #include <stdbool.h>
 
 struct arguments;
-struct envelope_command;
-
-/* The part of the command that runs on each node. */
-extern const struct envelope_command declare_node_command;
 
 /* Returns the exit status. */
 int command_declare(const struct arguments *arguments, bool is_single);

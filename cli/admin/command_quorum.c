@@ -4,12 +4,11 @@
  * a quorum device.
  */
 #include <errno.h>
-#include <stdarg.h>
+#include <glib.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 
 #include "cli/admin/command_declare.h"
 #include "cli/admin/corosync_change.h"
@@ -74,6 +73,17 @@ static const char unit[] =
 
 enum found_device { FOUND_NOTHING, FOUND_OURS, FOUND_FOREIGN };
 
+static struct run tool;
+
+/* unit_name may be NULL. */
+static bool
+run_systemctl(const char *verb, const char *unit_name, struct why *why)
+{
+	const char *const argv[] = { "systemctl", verb, unit_name, NULL };
+
+	return tool_run(argv, &tool, why);
+}
+
 static enum found_device
 find_unit(const char *directory)
 {
@@ -82,19 +92,8 @@ find_unit(const char *directory)
 
 	if (n == -ENOENT)
 		return FOUND_NOTHING;
-	return n > 0 && strncmp(text, signature, strlen(signature)) == 0
-		   ? FOUND_OURS
-		   : FOUND_FOREIGN;
-}
-
-static bool
-reload_systemd(struct why *why)
-{
-	static const char *const argv[] = { "systemctl", "daemon-reload",
-		NULL };
-	static struct run tool;
-
-	return tool_run(argv, &tool, why);
+	return n > 0 && g_str_has_prefix(text, signature) ? FOUND_OURS
+							  : FOUND_FOREIGN;
 }
 
 /*
@@ -115,7 +114,7 @@ quorum_unit_write(struct why *why)
 		return why_fail(why, "%s/%s cannot be written: %s",
 		    UNIT_DIRECTORY, UNIT_NAME,
 		    strerror(error != 0 ? -error : errno));
-	return reload_systemd(why);
+	return run_systemctl("daemon-reload", NULL, why);
 }
 
 /*
@@ -146,7 +145,7 @@ quorum_unit_remove(struct why *why)
 	if (error != 0)
 		return why_fail(why, "%s/%s cannot be removed: %s",
 		    UNIT_DIRECTORY, UNIT_NAME, strerror(-error));
-	return reload_systemd(why);
+	return run_systemctl("daemon-reload", NULL, why);
 }
 
 /*
@@ -183,41 +182,16 @@ request_off(const char *node, const struct qdevice_occasion *occasion,
 	    ret_answer->why.text);
 }
 
-static void
-put_age(int64_t age_ms, char *ret_text, size_t size)
-{
-	time_t when = time(NULL) - (time_t)(age_ms / 1000);
-	struct tm parts;
-
-	if (localtime_r(&when, &parts) == NULL ||
-	    strftime(ret_text, size, "%F %T", &parts) == 0)
-		snprintf(ret_text, size, "?");
-}
-
-/*
- * Prints what the administrator must verify before confirming that the node is
- * off, and what happens if the confirmation is wrong.
- */
-static void
-print_conditions(const char *node, const struct answer *answer)
-{
-	char last_seen[32], alone[32], line[512];
-
-	put_age(answer->heard_ms, last_seen, sizeof(last_seen));
-	put_age(answer->alone_ms, alone, sizeof(alone));
-	snprintf(line, sizeof(line),
-	    _("%s was last heard at %s. Check the machine itself, not only the network. It must have been without power since before %s. If it ran longer, it may have served clients alone, and only it has their last commits: start it instead. If it still runs, both nodes may serve clients."),
-	    node, last_seen, alone);
-	output_line(stdout, line);
-	(void)fflush(stdout);
-}
-
 struct confirmation {
 	const char *node;
 	struct answer answer; /* describes what is being confirmed */
 	bool is_sent, is_active;
 };
 
+/*
+ * Prints what the administrator must verify before confirming that the node is
+ * off, and what happens if the confirmation is wrong.
+ */
 static bool
 describe_confirmation(void *context, const struct driver_attempt *attempt,
     const struct driver_step *step, struct driver_question *question,
@@ -226,11 +200,16 @@ describe_confirmation(void *context, const struct driver_attempt *attempt,
 	const struct confirmation *confirmation = context;
 	const char *node = confirmation->node;
 	struct summary *summary = &question->summary;
-	char alone[32];
+	g_autofree char *last_seen = output_local_time(
+	    time(NULL) - confirmation->answer.heard_ms / 1000);
+	g_autofree char *alone = output_local_time(
+	    time(NULL) - confirmation->answer.alone_ms / 1000);
 
 	(void)attempt, (void)step, (void)why;
-	print_conditions(node, &confirmation->answer);
-	put_age(confirmation->answer.alone_ms, alone, sizeof(alone));
+	output_line_format(stdout,
+	    "%s was last heard at %s. Check the machine itself, not only the network. It must have been without power since before %s. If it ran longer, it may have served clients alone, and only it has their last commits: start it instead. If it still runs, both nodes may serve clients.",
+	    node, last_seen, alone);
+	(void)fflush(stdout);
 	snprintf(question->text, sizeof(question->text),
 	    _("%s has been off since before %s? Type the name of the node:"),
 	    node, alone);
@@ -255,17 +234,13 @@ static bool
 is_active(struct why *why)
 {
 	struct keeper_status status;
-	const struct status_database *database;
-	bool all = false;
+	bool all;
 
 	if (!inquiry_status("", &status, why))
 		return false;
-	for (database = status.databases; database != NULL;
-	     database = database->next) {
-		all = database->view.active;
-		if (!all)
-			break;
-	}
+	all = status.databases != NULL;
+	EACH_ELEMENT (database, status.databases)
+		all &= database->view.active;
 	keeper_status_free(&status);
 	return all;
 }
@@ -342,30 +317,24 @@ quorum_confirm(const struct arguments *arguments)
 #define SYNC_MS    2000
 #define RETIRE_MS  10000
 
+static const char *const quorumtool[] = { "corosync-quorumtool", "-s", NULL };
 static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
-static struct run tool;
 
 static bool
 are_addresses(const char *text, struct why *why)
 {
-	char copy[CONFIG_VALUE_MAX], *rest = copy, *token;
+	g_auto(GStrv) words = g_strsplit_set(text, " \t,", -1);
 	struct ip address;
-	unsigned n = 0;
 
-	if (strlen(text) >= sizeof(copy) || strpbrk(text, "{}#\n\r") != NULL)
+	if (strlen(text) >= CONFIG_VALUE_MAX ||
+	    strpbrk(text, "{}#\n\r") != NULL ||
+	    text[strspn(text, " \t,")] == '\0')
 		return why_fail(why, "the gateways' addresses are not valid");
-	strcpy(copy, text);
-	while ((token = strsep(&rest, " \t,")) != NULL) {
-		if (token[0] == '\0')
-			continue;
-		if (!ip_parse(token, &address))
+	for (char **word = words; *word != NULL; word++)
+		if (**word != '\0' && !ip_parse(*word, &address))
 			return why_fail(
-			    why, "%s is neither IPv4 nor IPv6", token);
-		n++;
-	}
-	if (n == 0)
-		why_set(why, "the gateways' addresses are not valid");
-	return n > 0;
+			    why, "%s is neither IPv4 nor IPv6", *word);
+	return true;
 }
 
 static bool
@@ -378,28 +347,20 @@ can_enable(const struct arguments *arguments, struct why *why)
 	       decide_sbd_allows(corosync_sbd_timeout_s(), SYNC_MS, why);
 }
 
-static bool
-run_tool(const char *const argv[], struct why *why)
-{
-	return tool_run(argv, &tool, why);
-}
-
 /* Makes corosync on every node read its corosync.conf again; unchanged files
  * have no effect. */
 static bool
 reload_corosync(struct why *why)
 {
 	return !proc_daemon_runs("corosync", NULL) ||
-	       run_tool(corosync_change_reload, why);
+	       tool_run(corosync_change_reload, &tool, why);
 }
 
 static struct driver_step
 look_for_device(void *context, struct why *why)
 {
-	static const char *const argv[] = { "corosync-quorumtool", "-s", NULL };
-
 	(void)context, (void)why;
-	(void)run_tool(argv, NULL);
+	(void)tool_run(quorumtool, &tool, NULL);
 	return (struct driver_step){ .verdict = strstr(tool.output,
 						    "Qdevice \n") == NULL
 						    ? DRIVER_DONE
@@ -466,17 +427,10 @@ replace_file(struct why *why)
 }
 
 static bool
-run_systemctl(const char *verb, struct why *why)
-{
-	const char *const argv[] = { "systemctl", verb, SERVICE, NULL };
-
-	return run_tool(argv, why);
-}
-
-static bool
 start_service(struct why *why)
 {
-	return run_systemctl("enable", why) && run_systemctl("start", why);
+	return run_systemctl("enable", SERVICE, why) &&
+	       run_systemctl("start", SERVICE, why);
 }
 
 static bool
@@ -485,8 +439,9 @@ stop_service(struct why *why)
 	static const char *const of_pcs[] = { "systemctl", "disable", "--now",
 		"corosync-qdevice", NULL };
 
-	return run_systemctl("disable", why) && run_systemctl("stop", why) &&
-	       (!quorum_unit_is_there() || run_tool(of_pcs, why));
+	return run_systemctl("disable", SERVICE, why) &&
+	       run_systemctl("stop", SERVICE, why) &&
+	       (!quorum_unit_is_there() || tool_run(of_pcs, &tool, why));
 }
 
 typedef bool device_act(struct why *why);
@@ -628,21 +583,18 @@ static void
 print_foreign_answer(void)
 {
 	struct keeper_status status;
-	const char *sentence;
 	struct why why;
 
 	if (!inquiry_status("", &status, &why))
 		return;
-	sentence = status.foreign_answer;
-	if (sentence[0] != '\0')
-		output_line(stdout, sentence);
+	if (status.foreign_answer[0] != '\0')
+		output_line(stdout, status.foreign_answer);
 	keeper_status_free(&status);
 }
 
 static int
 print_device_status(const struct arguments *arguments)
 {
-	static const char *const argv[] = { "corosync-quorumtool", "-s", NULL };
 	char address[CONFIG_VALUE_MAX];
 	struct why why;
 
@@ -666,23 +618,10 @@ print_device_status(const struct arguments *arguments)
 	}
 	/* corosync-quorumtool exits with 1 without quorum, but still prints the
 	 * status. */
-	(void)run_tool(argv, &why);
+	(void)tool_run(quorumtool, &tool, &why);
 	fputs(tool.output, stdout);
 	print_foreign_answer();
 	return proc_daemon_runs(SERVICE, PRIVILEGE_USER) ? 0 : 1;
-}
-
-__attribute__((format(printf, 1, 2))) static int
-usage_error(const char *format, ...)
-{
-	struct why why;
-	va_list args;
-
-	va_start(args, format);
-	vsnprintf(why.text, sizeof(why.text), _(format), args);
-	va_end(args);
-	(void)output_failure(&why);
-	return STATUS_USAGE;
 }
 
 static int
@@ -691,7 +630,8 @@ declare_gateway(const struct arguments *arguments)
 	bool is_single = strcmp(arguments->second, "single") == 0;
 
 	if (!is_single && strcmp(arguments->second, "none") != 0)
-		return usage_error(_("quorum declare needs single or none"));
+		return output_usage_error(
+		    "quorum declare needs single or none");
 	return command_declare(arguments, is_single);
 }
 
@@ -733,17 +673,17 @@ run_verb(const struct quorum_verb *verb, const struct arguments *arguments)
 	uint64_t options = given_options(arguments);
 
 	if (arguments->second[0] != '\0' && verb->run != declare_gateway)
-		return usage_error(_("unexpected argument of %s: \"%s\""),
+		return output_usage_error("unexpected argument of %s: \"%s\"",
 		    "quorum", arguments->second);
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++) {
 		const struct option_text *text =
 		    arguments_option_text((enum option)i);
 
 		if ((options & ~verb->accepts & ACCEPTS(i)) != 0)
-			return usage_error(_("quorum %s has no option %s"),
+			return output_usage_error("quorum %s has no option %s",
 			    verb->name, text->name);
 		if ((verb->needs & ~options & ACCEPTS(i)) != 0)
-			return usage_error(_("quorum %s needs %s %s"),
+			return output_usage_error("quorum %s needs %s %s",
 			    verb->name, text->name, text->value);
 	}
 	return verb->run(arguments);
@@ -755,6 +695,6 @@ command_quorum(const struct arguments *arguments)
 	for (size_t i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
 		if (strcmp(arguments->operand, verbs[i].name) == 0)
 			return run_verb(&verbs[i], arguments);
-	return usage_error(
-	    _("quorum needs enable, disable, status, confirm or declare"));
+	return output_usage_error(
+	    "quorum needs enable, disable, status, confirm or declare");
 }

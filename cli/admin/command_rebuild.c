@@ -61,22 +61,10 @@ confirm_disk(const char *database, const char *node, struct why *why)
 	return NEW_DISK_ACCEPTED;
 }
 
-static enum new_disk
-accept_new_disk(const struct arguments *arguments, struct why *why)
-{
-	enum new_disk outcome;
-	struct selection selection;
-
-	if (!selection_open(arguments->database, &selection, why))
-		return NEW_DISK_NONE;
-	outcome = confirm_disk(selection.name, arguments->operand, why);
-	selection_close(&selection);
-	return outcome;
-}
-
 int
 command_rebuild(const struct arguments *arguments)
 {
+	const struct status_database *database;
 	struct why why;
 
 	if (driver_only_describes(arguments,
@@ -84,7 +72,10 @@ command_rebuild(const struct arguments *arguments)
 		return 0;
 	interrupt_advise(
 	    "a rebuild that has begun continues: gaussha status shows its progress");
-	switch (accept_new_disk(arguments, &why)) {
+	database = selection_peek(arguments->database, &why);
+	switch (database == NULL
+		    ? NEW_DISK_NONE
+		    : confirm_disk(database->name, arguments->operand, &why)) {
 	case NEW_DISK_ACCEPTED:
 		output_line(stdout,
 		    "The standby is being rebuilt on this disk: gaussha status shows the progress");

@@ -15,7 +15,6 @@
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/driver.h"
-#include "cli/follow.h"
 #include "cli/interrupt.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
@@ -46,16 +45,17 @@ typedef enum region_step step_finder(const struct status_database *database,
 
 struct region_job {
 	const struct arguments *arguments;
+	const struct region_verb *verb;
 	char name[REQUEST_NAME_MAX]; /* of the database; "" until it is read */
-	struct selection selection;
-	/* The member "selection" holds the keeper's status. */
-	bool has_status;
+	struct selection selection;  /* closed while the keeper is silent */
 	struct why silence; /* why the keeper's status is unavailable */
 
 	/* Facts from the first status that the command has read. */
 	bool had_primary; /* this was the leading region, and had a primary */
 	bool is_resumed;  /* an earlier command has already sent this request */
 	unsigned begun_s;
+
+	bool is_sent; /* gaussha region follow has sent its request */
 
 	/*
 	 * gaussha region follow has sent all its requests, and only waits until
@@ -64,30 +64,42 @@ struct region_job {
 	bool awaits_copies;
 };
 
+/* A subcommand of gaussha region. */
+struct region_verb {
+	struct driver_command command; /* its name is "region VERB" */
+	/* Tests the request, once the first status has been read. */
+	bool (*begin)(struct region_job *job, struct why *why);
+	unsigned nacts;
+	step_finder *find_step;
+};
+
 static int
 copied_percent(const struct status_database *database)
 {
-	const struct status_node *node = database->nodes;
-
-	while (
-	    node != NULL && !(status_lookup_is_online(node) && node->building))
-		node = node->next;
-	return status_lookup_percent(node);
+	EACH_ELEMENT (node, database->nodes)
+		if (status_lookup_is_online(node) && node->building)
+			return status_lookup_percent(node);
+	return 0;
 }
 
-/* Returns the driver step that waits for a request.  The timeout is suspended
- * while a node is being rebuilt. */
+/* Sends the requests, and then waits for their effect.  The timeout is
+ * suspended while a node is being rebuilt. */
 static struct driver_step
-await_steps(const struct region_job *job, step_finder *find,
-    const struct driver_attempt *attempt, struct why *why)
+decide(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
 {
+	const struct region_job *job = context;
 	const struct status_database *database = job->selection.database;
 	struct driver_step step = { .verdict = DRIVER_WAIT,
 		.advice = _(CONTINUES),
-		.is_printed = job->has_status };
+		.is_printed = database != NULL };
 
-	if (job->has_status)
-		step.action = find(database, &database->region, why);
+	if (attempt->nacts < job->verb->nacts && !job->is_resumed)
+		return (struct driver_step){ .verdict = DRIVER_ACT,
+			.action = attempt->nacts };
+	if (database != NULL)
+		step.action =
+		    job->verb->find_step(database, &database->region, why);
 	else
 		*why = job->silence;
 	if (step.action == STEP_DONE) {
@@ -159,8 +171,7 @@ find_follow_step(const struct status_database *database,
 		why_set(why, "%s follows %s", region->name, region->other.name);
 		return STEP_DONE;
 	}
-	for (const struct status_node *node = database->nodes; node != NULL;
-	     node = node->next)
+	EACH_ELEMENT (node, database->nodes)
 		if (status_lookup_is_online(node) && node->building) {
 			why_set(why, "%s is being rebuilt", node->name);
 			return STEP_WORKS;
@@ -256,12 +267,9 @@ leads_without_doubt(const struct status_region *region)
 static bool
 read_status(struct region_job *job)
 {
-	if (job->has_status)
-		selection_close(&job->selection);
-	job->has_status = selection_open(
+	return selection_refresh(
 	    job->name[0] != '\0' ? job->name : job->arguments->database,
 	    &job->selection, &job->silence);
-	return job->has_status;
 }
 
 static bool
@@ -289,23 +297,18 @@ read_first_status(struct region_job *job, struct why *why)
 	    job->name);
 }
 
-/*
- * Refreshes the keeper's status, and ignores a failure, because the keeper may
- * be absent for a while. Returns false only if no status has been read before.
- */
+/* A failure to read the status is ignored after the first time, because the
+ * keeper may be absent for a while. */
 static bool
-read_later_status(struct region_job *job)
+observe(void *context, struct why *why)
 {
+	struct region_job *job = context;
+
 	if (job->name[0] == '\0')
-		return false;
+		return read_first_status(job, why) &&
+		       job->verb->begin(job, why);
 	(void)read_status(job);
 	return true;
-}
-
-static struct driver_step
-make_act(unsigned action)
-{
-	return (struct driver_step){ .verdict = DRIVER_ACT, .action = action };
 }
 
 static void
@@ -334,27 +337,11 @@ is_switching(const struct status_region *region)
 }
 
 static bool
-observe_switch(void *context, struct why *why)
+begin_switch(struct region_job *job, struct why *why)
 {
-	struct region_job *job = context;
-
-	if (read_later_status(job))
-		return true;
-	if (!read_first_status(job, why))
-		return false;
+	(void)why;
 	job->is_resumed = is_switching(region_of(&job->selection));
 	return true;
-}
-
-static struct driver_step
-decide_switch(
-    const void *context, const struct driver_attempt *attempt, struct why *why)
-{
-	const struct region_job *job = context;
-
-	return attempt->nacts == 0 && !job->is_resumed
-		   ? make_act(0)
-		   : await_steps(job, find_switch_step, attempt, why);
 }
 
 static bool
@@ -393,30 +380,13 @@ was_taking_over(struct region_job *job)
 }
 
 static bool
-observe_takeover(void *context, struct why *why)
+begin_takeover(struct region_job *job, struct why *why)
 {
-	struct region_job *job = context;
-
-	if (read_later_status(job))
-		return true;
-	if (!read_first_status(job, why))
-		return false;
 	if (send_region_request(job, REQUEST_REGION_TAKEOVER, true, why))
 		return read_status(job) ||
 		       why_fail(why, "%s", job->silence.text);
 	job->is_resumed = was_taking_over(job);
 	return job->is_resumed;
-}
-
-static struct driver_step
-decide_takeover(
-    const void *context, const struct driver_attempt *attempt, struct why *why)
-{
-	const struct region_job *job = context;
-
-	return attempt->nacts == 0 && !job->is_resumed
-		   ? make_act(0)
-		   : await_steps(job, find_takeover_step, attempt, why);
 }
 
 #define TIME_MAX 40
@@ -500,27 +470,12 @@ request_takeover(void *context, const struct driver_step *step, struct why *why)
 	       was_taking_over(context);
 }
 
-enum follow_act { ACT_RECORD, ACT_FORGET_RESTORE };
+enum follow_act { ACT_RECORD, ACT_FORGET_RESTORE, FOLLOW_ACTS };
 
 static bool
-observe_follow(void *context, struct why *why)
+begin_follow(struct region_job *job, struct why *why)
 {
-	struct region_job *job = context;
-
-	if (read_later_status(job))
-		return true;
-	job->begun_s = (unsigned)time(NULL) - SKEW_S;
-	return read_first_status(job, why) &&
-	       send_region_request(job, REQUEST_REGION_FOLLOW, true, why);
-}
-
-static struct driver_step
-decide_follow(
-    const void *context, const struct driver_attempt *attempt, struct why *why)
-{
-	return attempt->nacts <= ACT_FORGET_RESTORE
-		   ? make_act(attempt->nacts)
-		   : await_steps(context, find_follow_step, attempt, why);
+	return send_region_request(job, REQUEST_REGION_FOLLOW, true, why);
 }
 
 static bool
@@ -548,11 +503,6 @@ describe_follow(void *context, const struct driver_attempt *attempt,
 	return true;
 }
 
-struct follow_request {
-	struct region_job *job;
-	bool is_sent;
-};
-
 /*
  * Requests that this region follow the other one, until the status shows it.
  * The request is repeated, because a concurrent change of the keepers' record
@@ -561,10 +511,9 @@ struct follow_request {
 static enum driver_verdict
 try_return(void *context, struct why *why)
 {
-	struct follow_request *request = context;
-	struct region_job *job = request->job;
+	struct region_job *job = context;
 
-	if (request->is_sent) {
+	if (job->is_sent) {
 		if (!read_status(job)) {
 			why_set(why, "%s", job->silence.text);
 			return DRIVER_REFUSE;
@@ -575,18 +524,9 @@ try_return(void *context, struct why *why)
 	}
 	if (!send_region_request(job, REQUEST_REGION_FOLLOW, false, why))
 		return DRIVER_REFUSE;
-	request->is_sent = true;
+	job->is_sent = true;
 	why_set(why, "the keepers have not recorded the request");
 	return DRIVER_WAIT;
-}
-
-static bool
-record_return(struct region_job *job, struct why *why)
-{
-	struct follow_request request = { .job = job };
-
-	return driver_repeat(try_return, &request, POLL_MS, REPEAT_MS, why) ==
-	       DRIVER_DONE;
 }
 
 /*
@@ -610,7 +550,8 @@ act_to_follow(void *context, const struct driver_step *step, struct why *why)
 	struct region_job *job = context;
 
 	if (step->action == ACT_RECORD)
-		return record_return(job, why);
+		return driver_repeat(try_return, job, POLL_MS, REPEAT_MS,
+			   why) == DRIVER_DONE;
 	job->awaits_copies = forget_restore(job->name, why);
 	return job->awaits_copies;
 }
@@ -619,38 +560,23 @@ act_to_follow(void *context, const struct driver_step *step, struct why *why)
 static void
 print_copies(const struct region_job *job, bool is_done)
 {
-	for (const struct status_node *node = job->selection.database->nodes;
-	     node != NULL; node = node->next)
+	EACH_ELEMENT (node, job->selection.database->nodes)
 		if (status_lookup_is_online(node))
 			print_kept(
 			    job->name, node->name, job->begun_s, is_done);
 	(void)fflush(stdout);
 }
 
-/* The subcommands of gaussha region. Each name has the form "region VERB". */
-static const struct driver_command verbs[] = {
-	{ .name = "region follow",
-	    .advice = N_(CONTINUES),
-	    .poll_ms = POLL_MS,
-	    .observe = observe_follow,
-	    .decide = decide_follow,
-	    .describe = describe_follow,
-	    .act = act_to_follow },
-	{ .name = "region switch",
-	    .advice = N_(CONTINUES),
-	    .poll_ms = POLL_MS,
-	    .observe = observe_switch,
-	    .decide = decide_switch,
-	    .describe = describe_switch,
-	    .act = request_switch },
-	{ .name = "region takeover",
-	    .lock = LOCK_EMERGENCY,
-	    .advice = N_(CONTINUES),
-	    .poll_ms = POLL_MS,
-	    .observe = observe_takeover,
-	    .decide = decide_takeover,
-	    .describe = describe_takeover,
-	    .act = request_takeover },
+static const struct region_verb verbs[] = {
+	{ { "region follow", .describe = describe_follow,
+	      .act = act_to_follow },
+	    begin_follow, FOLLOW_ACTS, find_follow_step },
+	{ { "region switch", .describe = describe_switch,
+	      .act = request_switch },
+	    begin_switch, 1, find_switch_step },
+	{ { "region takeover", .lock = LOCK_EMERGENCY,
+	      .describe = describe_takeover, .act = request_takeover },
+	    begin_takeover, 1, find_takeover_step },
 };
 
 int
@@ -658,21 +584,28 @@ command_region(const struct arguments *arguments)
 {
 	const size_t nverbs = sizeof(verbs) / sizeof(verbs[0]);
 	static struct region_job job;
+	struct driver_command command;
 	struct why why;
 	size_t i = 0;
 	bool ok;
 
-	while (i < nverbs && strcmp(arguments->operand,
-				 verbs[i].name + strlen("region ")) != 0)
+	while (
+	    i < nverbs && strcmp(arguments->operand,
+			      verbs[i].command.name + strlen("region ")) != 0)
 		i++;
-	if (i == nverbs) {
-		why_set(&why, "region needs follow, switch or takeover");
-		(void)output_failure(&why);
-		return STATUS_USAGE;
-	}
+	if (i == nverbs)
+		return output_usage_error(
+		    "region needs follow, switch or takeover");
 	job.arguments = arguments;
-	ok = driver_reach(&verbs[i], &job, arguments, true, &why);
-	if (job.awaits_copies && job.has_status)
+	job.verb = &verbs[i];
+	job.begun_s = (unsigned)time(NULL) - SKEW_S;
+	command = verbs[i].command;
+	command.advice = N_(CONTINUES);
+	command.poll_ms = POLL_MS;
+	command.observe = observe;
+	command.decide = decide;
+	ok = driver_reach(&command, &job, arguments, true, &why);
+	if (job.awaits_copies && job.selection.database != NULL)
 		print_copies(&job, ok);
 	return ok ? 0 : output_failure(&why);
 }

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/command_restart.h"
 
-#include <limits.h>
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "cli/admin/pooler.h"
 #include "cli/admin/primary_move.h"
@@ -17,11 +16,8 @@
 #include "cli/items.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/output.h"
-#include "gauss/files/small_file.h"
-#include "lib/own_files.h"
 #include "lib/text.h"
 #include "lib/why.h"
-#include "protocol/files.h"
 
 static const struct restart_server *
 find_server(const struct restart_plan *plan, const char *node)
@@ -97,9 +93,8 @@ add_standbys(
 {
 	const struct status_database *database = restart->selection.database;
 	const struct status_node *primary = status_lookup_primary(database);
-	const struct status_node *node = database->nodes;
 
-	for (; node != NULL; node = node->next)
+	EACH_ELEMENT (node, database->nodes)
 		if (node != primary && is_running(node) &&
 		    is_selected(restart, node) &&
 		    status_lookup_is_synchronous(primary, node) == synchronous)
@@ -127,8 +122,7 @@ is_last_standby(const struct status_database *database,
 		nothers = status_lookup_follows_region(database)
 			      ? 0
 			      : (unsigned)database->region.nodes - 1;
-	for (const struct status_node *node = database->nodes; node != NULL;
-	     node = node->next)
+	EACH_ELEMENT (node, database->nodes)
 		if (node != primary && is_running(node)) {
 			standby = node->name;
 			nrunning++;
@@ -141,32 +135,28 @@ is_last_standby(const struct status_database *database,
 	return true;
 }
 
-/* Returns true and sets *why if max_locks_per_transaction was lowered.  A
+/* Returns false and sets *why if max_locks_per_transaction was lowered.  A
  * standby does not start with a lower value than its primary's, so it must not
  * be restarted first. */
 static bool
-lowers_locks(const struct status_database *database, struct why *why)
+keeps_locks(const struct status_database *database, struct why *why)
 {
-	const struct status_node *node = database->nodes;
-
-	while (node != NULL && !node->lowers_locks)
-		node = node->next;
-	if (node != NULL)
-		why_set(why,
-		    "max_locks_per_transaction is lowered on %s, and a standby does not start with a lower value than its primary: restart the primary first, by hand",
-		    node->name);
-	return node != NULL;
+	EACH_ELEMENT (node, database->nodes)
+		if (node->lowers_locks)
+			return why_fail(why,
+			    "max_locks_per_transaction is lowered on %s, and a standby does not start with a lower value than its primary: restart the primary first, by hand",
+			    node->name);
+	return true;
 }
 
 static bool
 would_all_start(const struct restart *restart, struct why *why)
 {
-	const struct status_node *node = restart->selection.database->nodes;
-
-	while (node != NULL && (!is_selected(restart, node) ||
-				   status_lookup_would_start(node, why)))
-		node = node->next;
-	return node == NULL;
+	EACH_ELEMENT (node, restart->selection.database->nodes)
+		if (is_selected(restart, node) &&
+		    !status_lookup_would_start(node, why))
+			return false;
+	return true;
 }
 
 bool
@@ -182,7 +172,7 @@ restart_plan_make(const struct restart *restart, struct restart_plan *ret_plan,
 		return why_fail(why, "the keepers know no node \"%s\"", only);
 	if (primary == NULL && !status_lookup_follows_region(database))
 		return why_fail(why, "there is no primary: see gaussha status");
-	if (lowers_locks(database, why) || !would_all_start(restart, why))
+	if (!keeps_locks(database, why) || !would_all_start(restart, why))
 		return false;
 	add_standbys(restart, false, ret_plan);
 	add_standbys(restart, true, ret_plan);
@@ -428,8 +418,8 @@ can_switch(const struct restart *restart, struct why *why)
 	const struct arguments *arguments = restart->arguments;
 
 	if (restart->plan.ends_with_primary)
-		return primary_move_is_possible(&restart->selection,
-		    arguments->to, restart->plan.n > 1, why);
+		return primary_move_target(&restart->selection, arguments->to,
+			   restart->plan.n > 1, why) != NULL;
 	if (arguments->to[0] == '\0' || arguments->node[0] == '\0')
 		return true;
 	return why_fail(why,
@@ -465,16 +455,14 @@ describe(void *state, const struct driver_attempt *attempt,
 }
 
 /*
- * The file that lets a repeated gaussha restart skip the nodes that an
- * interrupted one has restarted. It has a line "NODE BEGAN_US" for each server
- * of restart_plan_note(), and is removed when the command finishes. An old file
- * is ignored, because a much later restart has another purpose. If the file is
- * lost, nodes are merely restarted again.
+ * The payload (unfinished.h) that lets a repeated gaussha restart skip the
+ * nodes that an interrupted one has restarted. It has a line "NODE BEGAN_US"
+ * for each server of restart_plan_note(), and is removed when the command
+ * finishes. An old file is ignored, because a much later restart has another
+ * purpose. If the file is lost, nodes are merely restarted again.
  */
 
-#define NOTE_FILE    "%.100s." RUN_SUFFIX_RESTART
 #define NOTE_VALID_S 900
-#define NOTE_MAX     (RESTART_PLAN_MAX * (TASK_PROGRESS_NAME_MAX + 24))
 
 static bool
 keeps_note(const struct restart *restart)
@@ -486,52 +474,31 @@ keeps_note(const struct restart *restart)
 static void
 read_note(struct restart *restart)
 {
-	char path[PATH_MAX], text[NOTE_MAX], node[TASK_PROGRESS_NAME_MAX];
+	g_autofree char *path =
+	    g_strdup_printf(UNFINISHED_RESTART, restart->selection.name);
+	char node[TASK_PROGRESS_NAME_MAX];
 	long long began_us;
 	struct stat st;
 	int n;
 
-	restart->earlier.n = 0;
-	snprintf(path, sizeof(path), OWN_DIRECTORY_RUN "/" NOTE_FILE,
-	    restart->selection.name);
-	if (stat(path, &st) != 0 || time(NULL) - st.st_mtime > NOTE_VALID_S ||
-	    small_file_read(OWN_DIRECTORY_RUN, strrchr(path, '/') + 1, text,
-		sizeof(text)) < 0)
+	if (stat(path, &st) != 0 || time(NULL) - st.st_mtime > NOTE_VALID_S)
 		return;
-	for (const char *at = text;
+	for (const char *at = unfinished_read_payload(path);
 	     sscanf(at, "%63s %lld%n", node, &began_us, &n) == 2; at += n)
 		add_server(&restart->earlier, node, began_us);
 }
 
 static void
-write_note(const struct restart *restart)
+write_note(const struct restart *restart, struct restart_plan note)
 {
-	const struct restart_plan note = restart_plan_note(restart);
-	char name[NAME_MAX], text[NOTE_MAX] = "";
+	g_autofree char *path =
+	    g_strdup_printf(UNFINISHED_RESTART, restart->selection.name);
+	g_autoptr(GString) text = g_string_new("");
 
 	for (unsigned i = 0; i < note.n; i++)
-		TEXT_APPEND(text, "%s %lld\n", note.servers[i].node,
+		g_string_append_printf(text, "%s %lld\n", note.servers[i].node,
 		    (long long)note.servers[i].began_us);
-	snprintf(name, sizeof(name), NOTE_FILE, restart->selection.name);
-	(void)own_file_replace(OWN_DIRECTORY_RUN, name, text, strlen(text));
-}
-
-static void
-remove_note(const struct restart *restart)
-{
-	char path[PATH_MAX];
-
-	snprintf(path, sizeof(path), OWN_DIRECTORY_RUN "/" NOTE_FILE,
-	    restart->selection.name);
-	(void)unlink(path);
-}
-
-static void
-close_status(struct restart *restart)
-{
-	if (restart->selection.database != NULL)
-		selection_close(&restart->selection);
-	restart->selection.database = NULL;
+	(void)unfinished_store_payload(path, text->str, NULL);
 }
 
 static bool
@@ -540,14 +507,11 @@ observe(void *state, struct why *why)
 	struct restart *restart = state;
 	const struct arguments *arguments = restart->arguments;
 	bool is_first = restart->selection.database == NULL;
-	struct selection selection;
 
 	if (is_first)
 		follow_surveys(arguments->operand);
-	close_status(restart);
-	if (!selection_open(arguments->operand, &selection, why))
+	if (!selection_refresh(arguments->operand, &restart->selection, why))
 		return false;
-	restart->selection = selection;
 	if (is_first && keeps_note(restart))
 		read_note(restart);
 	return true;
@@ -565,7 +529,7 @@ find_successor(void *state, struct why *why)
 	if (!observe(restart, why))
 		step.verdict = DRIVER_REFUSE;
 	else if (primary_move_target(&restart->selection,
-		     restart->arguments->to, &reason) == NULL)
+		     restart->arguments->to, false, &reason) == NULL)
 		step.verdict = DRIVER_WAIT;
 	else
 		step.verdict = DRIVER_DONE;
@@ -599,7 +563,7 @@ act(void *state, const struct driver_step *step, struct why *why)
 	const char *node = restart->plan.servers[step->target].node;
 
 	if (keeps_note(restart))
-		write_note(restart);
+		write_note(restart, restart_plan_note(restart));
 	if (step->action == RESTART_PRIMARY)
 		return restart_primary(restart, node, why);
 	return follow_task(restart->selection.name, node, REQUEST_TASK_RESTART,
@@ -625,8 +589,8 @@ reach(struct restart *restart, struct why *why)
 	    &restart_driver, restart, restart->arguments, applies, why);
 
 	if (ok && applies && keeps_note(restart))
-		remove_note(restart);
-	close_status(restart);
+		write_note(restart, (struct restart_plan){ 0 });
+	selection_close(&restart->selection);
 	return ok;
 }
 
@@ -649,11 +613,9 @@ command_restart(const struct arguments *arguments)
 		.takes_all = arguments->all };
 	struct why why;
 
-	if (arguments->all && arguments->node[0] != '\0') {
-		why_set(&why, "restart takes --all or --node, but not both");
-		(void)output_failure(&why);
-		return STATUS_USAGE;
-	}
+	if (arguments->all && arguments->node[0] != '\0')
+		return output_usage_error(
+		    "restart takes --all or --node, but not both");
 	return pooler_check(arguments, &why) && reach(&restart, &why)
 		   ? 0
 		   : output_failure(&why);

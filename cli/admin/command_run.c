@@ -15,7 +15,6 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "cpg/partition.h"
-#include "lib/moment.h"
 #include "lib/why.h"
 
 static bool

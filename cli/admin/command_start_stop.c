@@ -81,8 +81,7 @@ static void
 read_nodes(const struct status_database *database, const char *primary,
     struct start_stop_facts *facts)
 {
-	for (const struct status_node *node = database->nodes; node != NULL;
-	     node = node->next) {
+	EACH_ELEMENT (node, database->nodes) {
 		if (!status_lookup_is_online(node))
 			continue;
 		if (node->running)

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/command_survive.h"
 
+#include <glib.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/admin/corosync_change.h"
 #include "cli/admin/data_loss.h"
 #include "cli/admin/fence_devices.h"
 #include "cli/admin/primary_move.h"
@@ -22,93 +24,63 @@
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/progress.h"
-#include "cli/terminal/table.h"
 #include "cli/tool.h"
 #include "cpg/corosync_conf.h"
-#include "gauss/files/small_file.h"
 #include "gauss/lsn.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
-#include "protocol/files.h"
 #include "protocol/params.h"
-
-/* Returns a setting of the node in corosync's nodelist, or "" if it is not set.
- */
-static const char *
-of_node(const struct settings *settings, unsigned node, const char *what)
-{
-	const char *value = settings_of_node(settings, node, what);
-
-	return value == NULL ? "" : value;
-}
 
 static bool
 is_member(const struct settings *settings, const char *id)
 {
 	char name[SETTINGS_NAME_MAX];
-	const char *status;
 
-	snprintf(name, sizeof(name), "runtime.members.%.20s.status", id);
-	status = settings_find(settings, name);
-	return status != NULL && strcmp(status, "joined") == 0;
+	snprintf(name, sizeof(name), "runtime.members.%.20s.status",
+	    id == NULL ? "" : id);
+	return g_strcmp0(settings_find(settings, name), "joined") == 0;
 }
 
 static void
 read_node(
     const struct settings *settings, unsigned at, struct survive_node *ret_node)
 {
-	const char *name = of_node(settings, at, "name");
+	const char *name = settings_node_name(settings, at);
 
-	memset(ret_node, 0, sizeof(*ret_node));
 	for (unsigned link = 0; link < SETTINGS_LINKS_MAX; link++) {
 		const char *address;
 		char what[16];
 
 		snprintf(what, sizeof(what), "ring%u_addr", link);
-		address = of_node(settings, at, what);
-		if (address[0] != '\0')
+		address = settings_of_node(settings, at, what);
+		if (address != NULL)
 			ret_node->addresses[ret_node->naddresses++] = address;
 	}
-	if (name[0] == '\0' && ret_node->naddresses > 0)
-		name = ret_node->addresses[0];
+	if (name == NULL)
+		name = ret_node->naddresses > 0 ? ret_node->addresses[0] : "";
 	snprintf(ret_node->name, sizeof(ret_node->name), "%.*s", 64, name);
 	ret_node->is_here =
-	    is_member(settings, of_node(settings, at, "nodeid"));
+	    is_member(settings, settings_of_node(settings, at, "nodeid"));
 }
 
-/*
- * Lists the remaining nodes, or the lost ones if is_here is false: "n1", "n1
- * and n3" or "n1, n3 and n4".
- */
+/* Lists names for a sentence: "n1", "n1 and n3" or "n1, n3 and n4". */
 static void
-format_names(
-    const struct survive_plan *plan, bool is_here, struct why *ret_names)
+format_names(const char *const *names, struct why *ret_text)
 {
-	unsigned left = 0;
-	size_t n = 0;
-
-	for (unsigned i = 0; i < plan->nnodes; i++)
-		left += plan->nodes[i].is_here == is_here;
-	why_set(ret_names, "%s", "");
-	for (unsigned i = 0; i < plan->nnodes && n < WHY_MAX; i++) {
-		if (plan->nodes[i].is_here != is_here)
-			continue;
-		left--;
-		n += (size_t)snprintf(ret_names->text + n, WHY_MAX - n, "%s%s",
-		    plan->nodes[i].name,
-		    left > 1    ? ", "
-		    : left == 1 ? _(" and ")
-				: "");
-	}
+	for (; *names != NULL; names++)
+		TEXT_APPEND(ret_text->text, "%s%s", *names,
+		    names[1] == NULL   ? ""
+		    : names[2] == NULL ? _(" and ")
+				       : ", ");
 }
 
 static void
 plan_forgetting(struct survive_plan *plan)
 {
-	for (unsigned i = 0; i < plan->nnodes; i++)
-		if (!plan->nodes[i].is_here)
-			cluster_steps_forget(plan->nodes[i].name, &plan->steps);
+	for (unsigned i = 0; i < plan->nlost; i++)
+		cluster_steps_forget(plan->lost_names[i], &plan->steps);
 }
 
 /* Removes the lost nodes with pcs, which changes corosync.conf on all remaining
@@ -116,20 +88,14 @@ plan_forgetting(struct survive_plan *plan)
 static void
 plan_together(struct survive_plan *plan)
 {
-	bool is_listed = false;
-
-	for (unsigned i = 0; i < plan->nnodes; i++)
-		is_listed |=
-		    !plan->nodes[i].is_here && plan->nodes[i].is_listed;
-	if (!is_listed) {
+	if (plan->nlisted == 0) {
 		cluster_steps_spread(&plan->steps);
 		plan_forgetting(plan);
 		return;
 	}
 	plan_step_begin(&plan->steps, "pcs cluster node remove");
-	for (unsigned i = 0; i < plan->nnodes; i++)
-		if (!plan->nodes[i].is_here && plan->nodes[i].is_listed)
-			plan_step_arg(&plan->steps, "%s", plan->nodes[i].name);
+	for (unsigned i = 0; i < plan->nlisted; i++)
+		plan_step_arg(&plan->steps, "%s", plan->listed_names[i]);
 	plan_step_add(&plan->steps, "--skip-offline --force");
 }
 
@@ -157,15 +123,20 @@ add_removed(const struct survive_facts *facts, struct survive_plan *plan)
 	char name[NODE_CONF_NAME_MAX];
 
 	while (plan->nnodes < SETTINGS_NODES_MAX && items_next(&names, name))
-		if (!settings_lists(facts->running, name))
-			snprintf(plan->nodes[plan->nnodes++].name,
-			    SETTINGS_NAME_MAX, "%.64s", name);
+		if (!settings_lists(facts->running, name)) {
+			struct survive_node *node =
+			    &plan->nodes[plan->nnodes++];
+
+			snprintf(node->name, sizeof(node->name), "%.64s", name);
+			plan->lost_names[plan->nlost++] = node->name;
+		}
 }
 
 bool
 survive_plan_make(const struct survive_facts *facts,
     struct survive_plan *ret_plan, struct why *why)
 {
+	const char *left[SETTINGS_NODES_MAX + 1] = { NULL };
 	unsigned nleft = 0;
 
 	memset(ret_plan, 0, sizeof(*ret_plan));
@@ -174,8 +145,13 @@ survive_plan_make(const struct survive_facts *facts,
 		struct survive_node *node = &ret_plan->nodes[i];
 
 		read_node(facts->running, i, node);
-		node->is_listed = settings_lists(facts->file, node->name);
-		nleft += node->is_here;
+		if (node->is_here)
+			left[nleft++] = node->name;
+		else
+			ret_plan->lost_names[ret_plan->nlost++] = node->name;
+		if (!node->is_here && settings_lists(facts->file, node->name))
+			ret_plan->listed_names[ret_plan->nlisted++] =
+			    node->name;
 	}
 	ret_plan->is_reduced = nleft == ret_plan->nnodes;
 	add_removed(facts, ret_plan);
@@ -185,8 +161,8 @@ survive_plan_make(const struct survive_facts *facts,
 	if (nleft == 0)
 		return why_fail(why,
 		    "corosync does not report the cluster's members: run pcs cluster start");
-	format_names(ret_plan, false, &ret_plan->lost);
-	format_names(ret_plan, true, &ret_plan->left);
+	format_names(ret_plan->lost_names, &ret_plan->lost);
+	format_names(left, &ret_plan->left);
 	ret_plan->is_alone = nleft == 1;
 	if (ret_plan->is_alone)
 		plan_alone(facts->resource, ret_plan);
@@ -195,52 +171,17 @@ survive_plan_make(const struct survive_facts *facts,
 	return plan_check(&ret_plan->steps, why);
 }
 
-/*
- * A file lists the lost nodes until gaussha survive has finished. After these
- * nodes are removed from Corosync, only this file shows a repeated command that
- * steps remain.
- */
-
-#define SURVIVE_NOTE_MAX (SETTINGS_NODES_MAX * SETTINGS_NAME_MAX + 1)
-
-#define NOTE_DIRECTORY "/var/lib/gaussha"
-#define NOTE_NAME      STATE_FILE_SURVIVAL
-
-/*
- * Reads the names of the lost nodes, separated by blanks, from the file that an
- * interrupted gaussha survive has left; "" if there is no such file.
- */
-static void
-survive_note_read(char ret_names[SURVIVE_NOTE_MAX])
-{
-	if (small_file_read(
-		NOTE_DIRECTORY, NOTE_NAME, ret_names, SURVIVE_NOTE_MAX) < 0)
-		ret_names[0] = '\0';
-}
-
+/* After the lost nodes are removed from Corosync, only the payload shows a
+ * repeated command that steps remain. */
 static bool
-survive_note_write(const struct survive_plan *plan, struct why *why)
+store_lost(const struct survive_plan *plan, struct why *why)
 {
-	char names[SURVIVE_NOTE_MAX] = "";
-	int error;
+	g_autofree char *names = g_strjoinv(" ", (char **)plan->lost_names);
 
-	for (unsigned i = 0; i < plan->nnodes; i++)
-		if (!plan->nodes[i].is_here)
-			items_append(names, sizeof(names), plan->nodes[i].name);
-	error =
-	    small_file_write(NOTE_DIRECTORY, NOTE_NAME, names, strlen(names));
-	if (error != 0)
-		why_set(why,
-		    "nothing was done: " NOTE_DIRECTORY "/" NOTE_NAME
-		    " cannot be written: %s",
-		    strerror(-error));
-	return error == 0;
-}
-
-static void
-survive_note_remove(void)
-{
-	(void)small_file_remove(NOTE_DIRECTORY, NOTE_NAME);
+	if (unfinished_store_payload(UNFINISHED_SURVIVE, names, why))
+		return true;
+	why_prefix(why, "nothing was done");
+	return false;
 }
 
 #define PING_MS 3000
@@ -262,17 +203,15 @@ read_nodes(const char *resource, struct survive_plan *ret_plan, struct why *why)
 {
 	static const char *const argv[] = { "corosync-cmapctl", "nodelist.",
 		"runtime.members.", NULL };
-	static char unfinished[SURVIVE_NOTE_MAX];
 	static struct settings file;
 	static struct run tool;
 	const struct survive_facts facts = { &running, &file, resource,
-		unfinished };
+		unfinished_read_payload(UNFINISHED_SURVIVE) };
 
 	if (!tool_run(argv, &tool, why))
 		return false;
 	if (!settings_read(&file))
 		return why_fail(why, "%s cannot be read", COROSYNC_FILE);
-	survive_note_read(unfinished);
 	settings_of_cmap(tool.output, &running);
 	return survive_plan_make(&facts, ret_plan, why);
 }
@@ -312,29 +251,16 @@ answer_no_ping(const struct survive_plan *plan, struct why *why)
 	return true;
 }
 
-static unsigned
-list_lost(const struct survive_plan *plan, const char *ret_lost[])
-{
-	unsigned nlost = 0;
-
-	for (unsigned i = 0; i < plan->nnodes; i++)
-		if (!plan->nodes[i].is_here)
-			ret_lost[nlost++] = plan->nodes[i].name;
-	return nlost;
-}
-
 /* Returns false and sets *why if a fence device reports that a lost node has
  * power.  A node that has only lost its network may still serve clients. */
 static bool
 are_off(const struct survive_plan *plan, struct why *why)
 {
-	const char *lost[SETTINGS_NODES_MAX];
-	unsigned nlost = list_lost(plan, lost);
 	bool is_on;
 
 	progress_begin(
 	    "asking the fence devices whether the lost nodes are off");
-	is_on = fence_devices_report_on(lost, nlost, why);
+	is_on = fence_devices_report_on(plan->lost_names, plan->nlost, why);
 	progress_end();
 	return !is_on;
 }
@@ -392,16 +318,13 @@ find_best(const struct status_database *database)
 	const struct status_node *best = NULL;
 	struct lsn most = { 0 }, lsn;
 
-	for (const struct status_node *node = database->nodes; node != NULL;
-	     node = node->next) {
-		int64_t term = node->term;
-
+	EACH_ELEMENT (node, database->nodes) {
 		if (!status_lookup_is_online(node) || !node->running ||
 		    !node->answered || !status_lookup_lsn(node, &lsn))
 			continue;
 		if (best != NULL &&
-		    (term < best->term ||
-			(term == best->term && lsn_cmp(lsn, most) <= 0)))
+		    (node->term < best->term ||
+			(node->term == best->term && lsn_cmp(lsn, most) <= 0)))
 			continue;
 		best = node;
 		most = lsn;
@@ -420,9 +343,8 @@ forget_lost(const struct survive_plan *plan, struct why *why)
 	bool ok = true;
 
 	progress_begin_logged("waiting for Pacemaker to forget the lost nodes");
-	for (unsigned i = 0; ok && i < plan->nnodes; i++)
-		ok = plan->nodes[i].is_here ||
-		     pacemaker_forget_node(plan->nodes[i].name, until, why);
+	for (unsigned i = 0; ok && i < plan->nlost; i++)
+		ok = pacemaker_forget_node(plan->lost_names[i], until, why);
 	progress_end();
 	return ok;
 }
@@ -437,15 +359,12 @@ const struct status_node *
 survive_find_forced(
     const struct status_database *database, const struct survive_plan *plan)
 {
-	unsigned nleft = 0, nrunning = 0;
+	unsigned nrunning = 0;
 	const struct status_node *best = find_best(database);
 	struct why why;
 	char buf[32];
 
-	for (unsigned i = 0; i < plan->nnodes; i++)
-		nleft += plan->nodes[i].is_here;
-	for (const struct status_node *node = database->nodes; node != NULL;
-	     node = node->next) {
+	EACH_ELEMENT (node, database->nodes) {
 		if (!status_lookup_is_online(node))
 			continue;
 		if (node->has_grant)
@@ -453,7 +372,7 @@ survive_find_forced(
 		nrunning += node->answered;
 	}
 	if (status_lookup_primary(database) != NULL || best == NULL ||
-	    nrunning < nleft || !database->view.active ||
+	    nrunning < plan->nnodes - plan->nlost || !database->view.active ||
 	    data_loss_judge(database, status_lookup_name(best, buf), &why) !=
 		DATA_LOSS_POSSIBLE)
 		return NULL;
@@ -461,20 +380,21 @@ survive_find_forced(
 }
 
 static bool
+edit_nodelist(const char *text, const void *context,
+    char ret_text[COROSYNC_CONF_MAX], struct why *why)
+{
+	const struct survive_plan *plan = context;
+
+	return corosync_conf_remove_nodes(
+	    text, plan->listed_names, plan->nlisted, ret_text, why);
+}
+
+static bool
 remove_from_nodelist(const struct survive_plan *plan, struct why *why)
 {
-	static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
-	const char *lost[SETTINGS_NODES_MAX];
-	unsigned nlost = 0;
-
-	for (unsigned i = 0; i < plan->nnodes; i++)
-		if (!plan->nodes[i].is_here && plan->nodes[i].is_listed)
-			lost[nlost++] = plan->nodes[i].name;
-	if (nlost == 0)
+	if (plan->nlisted == 0)
 		return true;
-	if (!corosync_file_read(before, why) ||
-	    !corosync_conf_remove_nodes(before, lost, nlost, after, why) ||
-	    !corosync_file_replace(after, why))
+	if (!corosync_change_here(edit_nodelist, plan, why))
 		return false;
 	language_print(stdout,
 	    "# corosync.conf lists only %s; the previous version is %s\n",
@@ -484,8 +404,7 @@ remove_from_nodelist(const struct survive_plan *plan, struct why *why)
 
 struct survival {
 	const struct arguments *arguments;
-	struct selection selection;
-	bool has_status; /* the member "selection" holds the keeper's status */
+	struct selection selection; /* closed while the keeper is silent */
 	struct survive_plan plan;
 	bool loses_failover;
 };
@@ -548,12 +467,10 @@ observe(void *context, struct why *why)
 	struct survival *survival = context;
 	const char *name = survival->arguments->operand;
 
-	if (survival->has_status)
-		selection_close(&survival->selection);
-	survival->has_status = selection_open(name, &survival->selection, why);
+	(void)selection_refresh(name, &survival->selection, why);
 	if (survival->plan.nnodes > 0)
 		return true;
-	if (survival->has_status)
+	if (survival->selection.database != NULL)
 		return examine_cluster(survival, why);
 	if (selection_error(name) != SELECTION_ERROR_NONE)
 		why_set(why,
@@ -579,9 +496,9 @@ await_primary(const struct survival *survival,
 {
 	const struct status_database *database = survival->selection.database;
 
-	if (survival->has_status && status_lookup_primary(database) != NULL)
+	if (status_lookup_primary(database) != NULL)
 		return make_act(ACT_FINISH, 0);
-	if (survival->has_status &&
+	if (database != NULL &&
 	    survive_find_forced(database, &survival->plan) != NULL)
 		return make_act(ACT_FORCE, 0);
 	if (attempt->has_waited)
@@ -655,7 +572,7 @@ act(void *context, const struct driver_step *step, struct why *why)
 
 	switch ((enum survive_act)step->action) {
 	case ACT_NOTE:
-		return survive_note_write(plan, why);
+		return store_lost(plan, why);
 	case ACT_RUN:
 		return plan_apply_step(&plan->steps, step->target, why);
 	case ACT_EDIT:
@@ -672,7 +589,7 @@ act(void *context, const struct driver_step *step, struct why *why)
 	}
 	if (!forget_lost(plan, why))
 		return false;
-	survive_note_remove();
+	(void)unfinished_store_payload(UNFINISHED_SURVIVE, "", NULL);
 	if (survival->loses_failover)
 		language_print(stdout,
 		    "gaussha add restores the failover of %s with a second node, and undoes sync_least=0 with a third\n",

@@ -27,12 +27,16 @@ struct survive_node {
 	/* The node's addresses. The strings belong to a struct settings. */
 	const char *addresses[SETTINGS_LINKS_MAX];
 	bool is_here;
-	bool is_listed; /* the node is listed in corosync.conf */
 };
 
 struct survive_plan {
 	unsigned nnodes;
 	struct survive_node nodes[SETTINGS_NODES_MAX];
+	/* The lost nodes, ending with NULL, and those of them that
+	 * corosync.conf still lists. */
+	const char *lost_names[SETTINGS_NODES_MAX + 1],
+	    *listed_names[SETTINGS_NODES_MAX];
+	unsigned nlost, nlisted;
 	/* Names of the lost and remaining nodes: "n1 and n3". */
 	struct why lost, left;
 	/*

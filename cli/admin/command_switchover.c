@@ -8,7 +8,6 @@
 #include "cli/admin/primary_move.h"
 #include "cli/admin/unlogged_tables.h"
 #include "cli/arguments.h"
-#include "cli/cluster/inquiry.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/driver.h"
@@ -60,24 +59,18 @@ stop_writes(const struct drain_wait *wait, uint32_t for_ms)
 static bool
 poll_drain(struct drain_wait *wait, struct why *why)
 {
-	struct selection now;
-	int64_t term = 0;
+	const struct status_database *now =
+	    selection_peek(wait->selection->name, why);
+	const struct status_node *primary = status_lookup_primary(now);
 
-	wait->count = -1;
-	if (selection_open(wait->selection->name, &now, why)) {
-		const struct status_node *primary =
-		    status_lookup_primary(now.database);
-
-		term = now.database->record.term;
-		if (primary != NULL && primary->has.draining)
-			wait->count = primary->draining;
-		if (primary != NULL)
-			wait->seen_at = moment_now();
+	wait->count =
+	    primary != NULL && primary->has.draining ? primary->draining : -1;
+	if (primary != NULL)
+		wait->seen_at = moment_now();
+	if (now != NULL)
 		why_set(why,
 		    "the primary was lost during the wait: see gaussha status");
-		selection_close(&now);
-	}
-	return term <= wait->term &&
+	return (now == NULL || now->record.term <= wait->term) &&
 	       moment_between_ms(wait->seen_at, moment_now()) < ABSENT_MS;
 }
 
@@ -128,16 +121,6 @@ poll_transactions(void *context, struct why *why)
 	return wait->count == 0 ? DRIVER_DONE : DRIVER_WAIT;
 }
 
-static bool
-await_transactions(struct drain_wait *wait, unsigned wait_s, struct why *why)
-{
-	if (driver_repeat(poll_transactions, wait, FOLLOW_POLL_MS,
-		(int64_t)wait_s * 1000, why) == DRIVER_REFUSE)
-		return false;
-	print_drain_result(wait);
-	return true;
-}
-
 /*
  * Requests the switchover after the wait for running transactions. Reads the
  * status again, because that wait may have been long.
@@ -186,7 +169,10 @@ drained_switchover_run(const struct selection *selection,
 	    "there is no switchover, and the primary accepts writes again in about 2 s");
 	progress_begin("waiting up to %u s for the running transactions",
 	    arguments->wait_s);
-	ok = await_transactions(&wait, arguments->wait_s, why);
+	ok = driver_repeat(poll_transactions, &wait, FOLLOW_POLL_MS,
+		 (int64_t)arguments->wait_s * 1000, why) != DRIVER_REFUSE;
+	if (ok)
+		print_drain_result(&wait);
 	progress_end();
 	ok = ok && switch_now(&wait, arguments, why);
 	stop_writes(&wait, 0);
@@ -202,27 +188,24 @@ dry_run(const struct selection *selection, const char *to, struct why *why)
 	const struct status_node *primary =
 	    status_lookup_primary(selection->database);
 	const char *differences, *remedies;
-	char line[768];
 	bool has_rows;
 
 	if (next == NULL || !unlogged_tables_check(selection->name,
 				primary->name, true, &has_rows, why))
 		return false;
-	snprintf(line, sizeof(line),
-	    _("%s would take over from %s, and %s would be lost"), next->name,
+	output_line_format(stdout,
+	    "%s would take over from %s, and %s would be lost", next->name,
 	    primary->name, has_rows ? _("nothing else") : _("nothing"));
-	output_line(stdout, line);
 	remedies = differences_find(&selection->status, selection->database);
 	differences = next->unlike_primary;
 	if (differences[0] == '\0' && differences_concern(next->name))
 		differences = _("other settings");
 	if (differences[0] == '\0')
-		snprintf(line, sizeof(line), _("%s does not differ from %s"),
+		output_line_format(stdout, "%s does not differ from %s",
 		    next->name, primary->name);
 	else
-		snprintf(line, sizeof(line), _("%s differs from %s: %s"),
-		    next->name, primary->name, differences);
-	output_line(stdout, line);
+		output_line_format(stdout, "%s differs from %s: %s", next->name,
+		    primary->name, differences);
 	fputs(remedies, stdout);
 	return true;
 }

@@ -12,12 +12,19 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/admin/corosync_change.h"
 #include "cli/arguments.h"
 #include "cli/check/check_facts.h"
 #include "cli/check/check_timeouts.h"
+#include "cli/check/check_watchdog.h"
 #include "cli/cluster/corosync_settings.h"
+#include "cli/cluster/inquiry.h"
 #include "cli/driver.h"
 #include "cli/interrupt.h"
+#include "cli/items.h"
+#include "cli/remote/cluster_lock.h"
+#include "cli/remote/envelope.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
@@ -26,17 +33,150 @@
 #include "lib/run.h"
 #include "lib/shell_words.h"
 
-const char *
-decide_tolerate_find_pending(
-    const struct corosync_change *nodes, unsigned seconds)
+/* The part that runs on each node. */
+
+/*
+ * Returns false and sets *why if the node would lose its usable watchdog with a
+ * timeout of reset_s. Returns true for a node that has no usable watchdog
+ * anyway. The keeper changes to another device if necessary, unless the present
+ * one cannot be stopped (nowayout).
+ */
+static bool
+keeps_watchdog(const struct watchdog_survey *survey,
+    const struct host_watchdog *present, unsigned reset_s, struct why *why)
 {
-	for (unsigned i = 0; i < nodes->n; i++) {
-		const struct remote_node *node = nodes->list[i].remote;
+	unsigned order[WATCHDOG_DEVICES_MAX];
+
+	if (decide_watchdog_trust_order(
+		survey, present->goal_s, present->limit_s, order, why) == 0)
+		return true;
+	for (unsigned i = 0; i < survey->n; i++)
+		if (survey->devices[i].is_keepers &&
+		    survey->devices[i].is_nowayout &&
+		    decide_watchdog_trust(&survey->devices[i],
+			survey->is_virtual, reset_s, why) != TRUST_GIVEN)
+			return false;
+	return decide_watchdog_trust_order(
+		   survey, reset_s, reset_s, order, why) > 0;
+}
+
+bool
+decide_tolerate_node(const struct check_facts *facts, unsigned seconds,
+    unsigned reset_s, struct why *why)
+{
+	unsigned sbd_s = facts->corosync.sbd_watchdog_s;
+	struct why cause;
+
+	if (!facts->cluster.is_there)
+		return why_fail(
+		    why, "Pacemaker does not answer: run pcs cluster start");
+	if (facts->corosync.refusal.text[0] != '\0')
+		return why_fail(why, "corosync.conf has an error: %s",
+		    facts->corosync.refusal.text);
+	if (sbd_s != 0 && sbd_s <= seconds)
+		return why_fail(why,
+		    "SBD resets a node that stalls for %u s: raise SBD_WATCHDOG_TIMEOUT first",
+		    sbd_s);
+	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++) {
+		const struct cib_database *of =
+		    &facts->cluster.cib.databases[i];
+		const struct watchdog_survey *survey =
+		    strcmp(of->watchdog_device, WATCHDOG_DEFAULT) == 0
+			? &facts->watchdog.survey
+			: &facts->databases[i].watchdog.named;
+
+		if (of->is_soft ||
+		    keeps_watchdog(survey, &facts->watchdog, reset_s, &cause))
+			continue;
+		return why_fail(why,
+		    "%.300s: choose a higher tolerance, or another watchdog",
+		    cause.text);
+	}
+	return true;
+}
+
+static struct check_facts facts;
+
+static bool
+edit_text(const char *text, const void *seconds,
+    char ret_text[COROSYNC_CONF_MAX], struct why *why)
+{
+	struct tolerance_timers timers =
+	    tolerance_timers(*(const unsigned *)seconds);
+
+	return corosync_conf_set_timers(text, &timers, ret_text, why);
+}
+
+static bool
+try_tolerance(unsigned seconds, struct why *why)
+{
+	struct host_watchdog limits;
+
+	why_set(why, "another gaussha command is running: wait until it ends");
+	if (cluster_lock_is_taken())
+		return false;
+	check_observe_cluster(&facts.cluster);
+	check_observe_watchdogs(&facts);
+	watchdog_assume_tolerance(&limits, seconds);
+	return decide_tolerate_node(&facts, seconds, limits.limit_s, why) &&
+	       corosync_change_try(&facts.corosync, edit_text, &seconds, why);
+}
+
+static bool
+add_state(struct json *data, struct why *why)
+{
+	struct keeper_status status;
+
+	if (!inquiry_status("", &status, why))
+		return false;
+	envelope_add_members(data, &tolerate_state_table,
+	    &(struct tolerate_state){ facts.corosync.file_complete_s,
+		facts.corosync.complete_s, status.tolerance_s });
+	keeper_status_free(&status);
+	return true;
+}
+
+static bool
+serve_part(const void *arguments, struct json *data, struct why *why)
+{
+	const struct tolerate_request *request = arguments;
+	const char *verb = request->verb;
+	unsigned seconds = (unsigned)request->seconds;
+
+	if (!items_have("show try write", verb) ||
+	    request->seconds < TOLERANCE_MIN_S ||
+	    request->seconds > TOLERANCE_MAX_S)
+		return why_fail(why, "the request is invalid");
+	check_observe_corosync(&facts.corosync);
+	if (!facts.corosync.runs)
+		return why_fail(why, "Corosync does not answer");
+	if (strcmp(verb, "try") == 0 && facts.corosync.complete_s != seconds &&
+	    !try_tolerance(seconds, why))
+		return false;
+	if (strcmp(verb, "write") == 0 &&
+	    !corosync_change_write(&facts.corosync, edit_text, &seconds, why))
+		return false;
+	return add_state(data, why);
+}
+
+const struct envelope_command tolerate_node_command = {
+	.name = "tolerate",
+	.timeout_s = 90,
+	.arguments = &tolerate_request_table,
+	.data = &tolerate_state_table,
+	.serve = serve_part,
+};
+
+/* The command itself. */
+
+const char *
+decide_tolerate_find_pending(const struct remote_nodes *nodes, unsigned seconds)
+{
+	EACH_REMOTE (node, nodes) {
 		const struct tolerate_state *state = node->data;
 
 		if (node->state == REMOTE_DONE &&
-		    (!nodes->list[i].has_succeeded ||
-			state->file_s != seconds ||
+		    (!node->has_succeeded || state->file_s != seconds ||
 			state->corosync_s != seconds ||
 			state->keeper_s != seconds))
 			return node->name;
@@ -61,10 +201,10 @@ struct tolerance_change {
 	 * the cluster has none.
 	 */
 	unsigned old_s, new_s;
-	bool changes_corosync;
+	bool is_examined, changes_corosync;
 	struct check_corosync corosync;
 	struct timeouts timeouts;
-	struct corosync_change nodes;
+	struct remote_nodes nodes;
 };
 
 static void
@@ -72,7 +212,7 @@ run_parts(struct tolerance_change *change, const char *verb)
 {
 	const struct tolerate_request request = { verb, change->new_s };
 
-	corosync_change_ask(&change->nodes, &tolerate_node_command, &request);
+	remote_ask_all(&change->nodes, &tolerate_node_command, &request);
 }
 
 static bool
@@ -89,7 +229,7 @@ read_present(struct tolerance_change *change, struct why *why)
 static bool
 examine_nodes(struct tolerance_change *change, struct why *why)
 {
-	struct corosync_change *nodes = &change->nodes;
+	struct remote_nodes *nodes = &change->nodes;
 	static struct check_cluster cluster;
 
 	check_observe_cluster(&cluster);
@@ -129,11 +269,11 @@ print_present(const struct tolerance_change *change)
 static void
 print_omissions(const struct tolerance_change *change)
 {
-	for (unsigned i = 0; i < change->nodes.n; i++)
-		if (change->nodes.list[i].remote->state != REMOTE_DONE)
+	EACH_REMOTE (node, &change->nodes)
+		if (node->state != REMOTE_DONE)
 			language_line(stdout,
 			    "%s does not answer, so its timers were not examined.",
-			    change->nodes.list[i].remote->name);
+			    node->name);
 	if (change->timeouts.elsewhere[0] != '\0')
 		language_line(stdout,
 		    "This node lacks the files of %s: for its replication timeouts, repeat the command on a node that has them.",
@@ -178,7 +318,7 @@ summarize(const struct tolerance_change *change, struct summary *summary)
 	summary_add(summary, "Clients", "stay connected; no database restarts");
 	summary_add(summary, "Failover",
 	    "after a power cut, writes wait for about %u s",
-	    decide_tolerate_failover_s(change->new_s, change->nodes.n));
+	    decide_tolerate_failover_s(change->new_s, change->nodes.n + 1));
 	if (change->old_s != 0)
 		summary_add(summary, "Undo", "gaussha tolerate %u --apply",
 		    change->old_s);
@@ -203,7 +343,7 @@ observe(void *context, struct why *why)
 {
 	struct tolerance_change *change = context;
 
-	if (change->nodes.n > 0) {
+	if (change->is_examined) {
 		run_parts(change, "show");
 		return decide_corosync_change_replies(
 		    &change->nodes, true, why);
@@ -214,6 +354,7 @@ observe(void *context, struct why *why)
 		why_prefix(why, "nothing was changed");
 		return false;
 	}
+	change->is_examined = true;
 	print_present(change);
 	print_omissions(change);
 	return true;
@@ -397,13 +538,10 @@ command_tolerate(const struct arguments *arguments)
 	struct why why;
 
 	if (!is_query &&
-	    !settings_parse_tolerance(arguments->operand, &change.new_s)) {
-		why_set(&why,
-		    "tolerate takes " TOLERANCE_RANGE ", not \"%.100s\"",
+	    !settings_parse_tolerance(arguments->operand, &change.new_s))
+		return output_usage_error("tolerate takes " TOLERANCE_RANGE
+					  ", not \"%.100s\"",
 		    arguments->operand);
-		(void)output_failure(&why);
-		return STATUS_USAGE;
-	}
 	if (!is_query)
 		return driver_run(
 		    &tolerate, &change, arguments, arguments->apply);

@@ -13,43 +13,20 @@
 const char *const corosync_change_reload[] = { "corosync-cfgtool", "-R", NULL };
 
 bool
-corosync_change_begin(struct corosync_change *ret_change, struct why *why)
+corosync_change_begin(struct remote_nodes *ret_nodes, struct why *why)
 {
-	static struct remote_nodes remotes;
-	static struct settings corosync;
-
-	if (!settings_read(&corosync))
-		return why_fail(
-		    why, "corosync.conf cannot be read: corosync -t says why");
-	remote_list(&corosync, &remotes);
-	ret_change->n = 0;
-	ret_change->list[ret_change->n++].remote = &remotes.self;
-	for (unsigned i = 0; i < remotes.n; i++)
-		ret_change->list[ret_change->n++].remote = &remotes.others[i];
-	return true;
-}
-
-void
-corosync_change_ask(struct corosync_change *change,
-    const struct envelope_command *command, const void *request)
-{
-	for (unsigned i = 0; i < change->n; i++)
-		remote_send(change->list[i].remote, command, request);
-	for (unsigned i = 0; i < change->n; i++)
-		change->list[i].has_succeeded =
-		    remote_receive(change->list[i].remote);
+	return remote_read(ret_nodes) ||
+	       why_fail(
+		   why, "corosync.conf cannot be read: corosync -t says why");
 }
 
 static bool
-accepts_reply(
-    const struct corosync_change_node *reply, bool needs_all, struct why *why)
+accepts_reply(const struct remote_node *node, bool needs_all, struct why *why)
 {
-	const struct remote_node *node = reply->remote;
-
 	switch (node->state) {
 	case REMOTE_DONE:
 		why_set(why, "on %s, %s", node->name, node->why.text);
-		return reply->has_succeeded;
+		return node->has_succeeded;
 	case REMOTE_OFFLINE:
 		why_set(why,
 		    "%s is offline, and would return with another corosync.conf: start it, or run gaussha remove %s",
@@ -75,24 +52,32 @@ accepts_reply(
 
 bool
 decide_corosync_change_replies(
-    const struct corosync_change *change, bool needs_all, struct why *why)
+    const struct remote_nodes *nodes, bool needs_all, struct why *why)
 {
-	for (unsigned i = 0; i < change->n; i++)
-		if (!accepts_reply(&change->list[i], needs_all, why))
+	EACH_REMOTE (node, nodes)
+		if (!accepts_reply(node, needs_all, why))
 			return false;
 	return true;
 }
 
 void
-corosync_change_names(
-    const struct corosync_change *change, char ret_names[WHY_MAX])
+corosync_change_names(const struct remote_nodes *nodes, char ret_names[WHY_MAX])
 {
 	ret_names[0] = '\0';
-	for (unsigned i = 0; i < change->n; i++)
-		items_append(ret_names, WHY_MAX, change->list[i].remote->name);
+	EACH_REMOTE (node, nodes)
+		items_append(ret_names, WHY_MAX, node->name);
 }
 
 static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
+
+bool
+corosync_change_here(corosync_edit *edit, const void *request, struct why *why)
+{
+	return corosync_file_lock(why) && corosync_file_read(before, why) &&
+	       edit(before, request, after, why) &&
+	       (strcmp(before, after) == 0 ||
+		   corosync_file_replace(after, why));
+}
 
 bool
 corosync_change_try(const struct check_corosync *running, corosync_edit *edit,

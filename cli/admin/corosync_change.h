@@ -13,37 +13,29 @@
 
 struct check_corosync;
 
-struct corosync_change {
-	unsigned n;
-	struct corosync_change_node {
-		struct remote_node *remote;
-		bool has_succeeded; /* if so, remote->data is the reply */
-	} list[SETTINGS_NODES_MAX + 1];
-};
-
-/* Lists the nodes of corosync.conf, this one first. */
-bool corosync_change_begin(struct corosync_change *ret_change, struct why *why);
-
-/* Runs the command on all nodes in parallel. */
-void corosync_change_ask(struct corosync_change *change,
-    const struct envelope_command *command, const void *request);
+/* Lists the nodes of corosync.conf. */
+bool corosync_change_begin(struct remote_nodes *ret_nodes, struct why *why);
 
 /*
  * Returns false and sets *why if a node has refused or has not replied. An
  * offline node is an error only if needs_all is set.
  */
 bool decide_corosync_change_replies(
-    const struct corosync_change *change, bool needs_all, struct why *why);
+    const struct remote_nodes *nodes, bool needs_all, struct why *why);
 
 /* Writes the names of the nodes, separated by blanks. */
 void corosync_change_names(
-    const struct corosync_change *change, char ret_names[WHY_MAX]);
+    const struct remote_nodes *nodes, char ret_names[WHY_MAX]);
 
 /* The command that makes Corosync on every node read its corosync.conf. */
 extern const char *const corosync_change_reload[];
 
 typedef bool corosync_edit(const char *text, const void *request,
     char ret_text[COROSYNC_CONF_MAX], struct why *why);
+
+/* Locks this node's corosync.conf, and replaces it if the edit changes it. */
+bool corosync_change_here(
+    corosync_edit *edit, const void *request, struct why *why);
 
 /*
  * The remote command calls these on each node.  The first only tests the edit,

@@ -102,24 +102,13 @@ print_rule(const struct status_database *database,
 
 		why_set(&line, "commits of %s are on %" PRId64 " of ",
 		    status_lookup_member_name(owner, buf), group->k);
-		for (const struct status_member *member = group->of;
-		     member != NULL; member = member->next) {
+		EACH_ELEMENT (member, group->of) {
 			print_member(database, member, &line);
 			TEXT_APPEND(
 			    line.text, "%s", member->next == NULL ? "" : ", ");
 		}
 		language_line(out, "%s", line.text);
 	}
-}
-
-static bool
-is_reporting(
-    const struct status_database *database, const struct status_member *member)
-{
-	const struct status_node *node =
-	    status_lookup_node_by_id(database, member->id);
-
-	return node != NULL && status_lookup_is_online(node);
 }
 
 /*
@@ -132,16 +121,15 @@ static bool
 may_be_missing(
     const struct status_database *database, const struct status_rule *rule)
 {
-	const struct status_group *group = rule->groups;
-
-	if (is_reporting(database, &rule->owner))
+	if (status_lookup_is_online(
+		status_lookup_node_by_id(database, rule->owner.id)))
 		return false;
-	for (; group != NULL; group = group->next) {
-		const struct status_member *member = group->of;
+	EACH_ELEMENT (group, rule->groups) {
 		int64_t nmissing = 0;
 
-		for (; member != NULL; member = member->next)
-			nmissing += !is_reporting(database, member);
+		EACH_ELEMENT (member, group->of)
+			nmissing += !status_lookup_is_online(
+			    status_lookup_node_by_id(database, member->id));
 		if (nmissing < group->k)
 			return false;
 	}
@@ -151,11 +139,10 @@ may_be_missing(
 bool
 data_loss_owners(const struct status_database *database, struct why *ret_names)
 {
-	const struct status_rule *rule = database->record.rules;
 	int64_t last = 0;
 
 	why_set(ret_names, "%s", "");
-	for (; rule != NULL; rule = rule->next) {
+	EACH_ELEMENT (rule, database->record.rules) {
 		const struct status_member *owner = &rule->owner;
 		char buf[32];
 
@@ -179,29 +166,23 @@ print_longer(
     const struct status_node *node, const struct status_node *other, FILE *out)
 {
 	struct lsn ours = { 0 }, theirs = { 0 };
-	struct why line;
 	char buf[32], other_buf[32];
-	int64_t term = node->term;
-	int64_t other_term = other->term;
 
 	if (other == node || !lsn_parse(node->lsn, &ours) ||
 	    !lsn_parse(other->lsn, &theirs))
 		return;
-	if (other_term > term)
-		why_set(&line,
+	if (other->term > node->term)
+		language_line(out,
 		    "the last known WAL of %s was of term %" PRId64
 		    ", that of %s is of term %" PRId64,
-		    status_lookup_name(other, other_buf), other_term,
-		    status_lookup_name(node, buf), term);
-	else if (other_term == term && lsn_cmp(theirs, ours) > 0)
-		why_set(&line,
+		    status_lookup_name(other, other_buf), other->term,
+		    status_lookup_name(node, buf), node->term);
+	else if (other->term == node->term && lsn_cmp(theirs, ours) > 0)
+		language_line(out,
 		    "the last known WAL of %s was %" PRIu64
 		    " bytes longer than that of %s",
 		    status_lookup_name(other, other_buf),
 		    theirs.bytes - ours.bytes, status_lookup_name(node, buf));
-	else
-		return;
-	language_line(out, "%s", line.text);
 }
 
 void
@@ -209,9 +190,8 @@ data_loss_print(
     const struct status_database *database, const char *name, FILE *out)
 {
 	const struct status_node *node = status_lookup_node(database, name);
-	const struct status_rule *rule = database->record.rules;
 
-	for (; rule != NULL; rule = rule->next)
+	EACH_ELEMENT (rule, database->record.rules)
 		print_rule(database, rule, out);
 	for (const struct status_node *other = database->nodes;
 	     node != NULL && other != NULL; other = other->next)

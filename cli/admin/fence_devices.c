@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/fence_devices.h"
 
-#include <stdio.h>
+#include <glib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "cli/cluster/cib.h"
+#include "cli/tool.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -15,118 +15,65 @@
 #define SET "instance_attributes"
 
 /*
- * Collects the fence agent's parameters, except those that are meant for
- * Pacemaker. Returns false if they cannot be passed to the agent, because
- * cibsecret stores a value elsewhere or because they do not fit.
+ * Appends the fence agent's parameters, except those that are meant for
+ * Pacemaker. Returns false if one cannot be passed to the agent, as when
+ * cibsecret stores its value elsewhere.
  */
 static bool
-add_parameters(
-    const struct xpath_element *primitive, struct fence_device *device)
+add_parameters(const struct xpath_element *device, GString *input)
 {
-	size_t n = strlen(device->input);
-
-	XPATH_EACH (pair, primitive, SET "/nvpair") {
+	XPATH_EACH (pair, device, SET "/nvpair") {
 		const char *name = xpath_attribute(pair, "name");
 		const char *value = xpath_attribute(pair, "value");
-		int wanted;
 
-		if (strncmp(name, "pcmk_", 5) == 0 ||
+		if (g_str_has_prefix(name, "pcmk_") ||
 		    strcmp(name, "action") == 0)
 			continue;
-		if (strncmp(value, "lrm://", 6) == 0 ||
+		if (g_str_has_prefix(value, "lrm://") ||
 		    strchr(value, '\n') != NULL)
 			return false;
-		wanted = snprintf(device->input + n, sizeof(device->input) - n,
-		    "%s=%s\n", name, value);
-		if ((size_t)wanted >= sizeof(device->input) - n)
-			return false;
-		n += (size_t)wanted;
+		g_string_append_printf(input, "%s=%s\n", name, value);
 	}
 	return true;
 }
 
-static void
-add_device(const struct xpath_element *primitive, struct fence_devices *devices)
-{
-	struct fence_device *device = &devices->device[devices->n];
-
-	if (devices->n == FENCE_DEVICES_MAX)
-		return;
-	memset(device, 0, sizeof(*device));
-	TEXT_COPY(device->name, xpath_attribute(primitive, "id"));
-	TEXT_COPY(device->agent, xpath_attribute(primitive, "type"));
-	if (strncmp(device->agent, "fence_", 6) != 0 ||
-	    strchr(device->agent, '/') != NULL)
-		return;
-	TEXT_COPY(device->hosts,
-	    xpath_pair(primitive, SET, "pcmk_host_map",
-		xpath_pair(primitive, SET, "pcmk_host_list", "")));
-	TEXT_COPY(device->argument,
-	    xpath_pair(primitive, SET, "pcmk_host_argument", ""));
-	if (add_parameters(primitive, device))
-		devices->n++;
-}
-
-bool
-fence_devices_read(const char *xml, size_t n, struct fence_devices *ret_devices,
-    struct why *why)
-{
-	const struct xpath_element *document = xpath_read(xml, n, why);
-
-	memset(ret_devices, 0, sizeof(*ret_devices));
-	XPATH_EACH (primitive, document, "//primitive[@class='stonith']")
-		add_device(primitive, ret_devices);
-	return xpath_close(document);
-}
-
-/* Finds the device's name for a node: "3" in the map "n1:3", "n1" in the list
- * "n1 n2". */
-static bool
-find_plug(const char *hosts, const char *node, char *ret_plug, size_t size)
+/* Returns the device's name for a node, for g_free(), or NULL: "3" in the map
+ * "n1:3", "n1" in the list "n1 n2". An empty list has every node. */
+static char *
+find_plug(const char *hosts, const char *node)
 {
 	bool is_map = strpbrk(hosts, ":=") != NULL;
-	const char *between = is_map ? "; \t" : ", \t;";
-	size_t length = strlen(node), n;
+	g_auto(GStrv) entries =
+	    g_strsplit_set(hosts, is_map ? "; \t" : ", \t;", -1);
+	size_t n = strlen(node);
 
-	if (hosts[0] == '\0') {
-		snprintf(ret_plug, size, "%s", node);
-		return true;
-	}
-	for (const char *at = hosts; *at != '\0'; at += n) {
-		at += strspn(at, between);
-		n = strcspn(at, between);
-		if (n < length || strncmp(at, node, length) != 0)
-			continue;
-		if (n == length) {
-			snprintf(ret_plug, size, "%s", node);
-			return true;
-		}
-		if (is_map && strchr(":=", at[length]) != NULL) {
-			snprintf(ret_plug, size, "%.*s", (int)(n - length - 1),
-			    at + length + 1);
-			return true;
-		}
-	}
-	return false;
+	for (char **entry = entries; *entry != NULL; entry++)
+		if (strncmp(*entry, node, n) == 0 &&
+		    strchr(":=", (*entry)[n]) != NULL)
+			return g_strdup(
+			    (*entry)[n] == '\0' ? node : *entry + n + 1);
+	return hosts[0] == '\0' ? g_strdup(node) : NULL;
 }
 
-bool
-fence_devices_input(const struct fence_device *device, const char *node,
-    char ret_input[FENCE_INPUT_MAX])
+char *
+fence_devices_input(const struct xpath_element *device, const char *node)
 {
-	char plug[128], which[320] = "";
+	g_autoptr(GString) input = g_string_new("action=status\n");
+	const char *argument =
+	    xpath_pair(device, SET, "pcmk_host_argument", "");
+	g_autofree char *plug =
+	    find_plug(xpath_pair(device, SET, "pcmk_host_map",
+			  xpath_pair(device, SET, "pcmk_host_list", "")),
+		node);
 
-	if (!find_plug(device->hosts, node, plug, sizeof(plug)))
-		return false;
-	if (device->argument[0] == '\0')
-		snprintf(
-		    which, sizeof(which), "plug=%s\nport=%s\n", plug, plug);
-	else if (strcmp(device->argument, "none") != 0)
-		snprintf(
-		    which, sizeof(which), "%s=%s\n", device->argument, plug);
-	return snprintf(ret_input, FENCE_INPUT_MAX,
-		   "action=status\nnodename=%s\n%s%s", node, which,
-		   device->input) < FENCE_INPUT_MAX;
+	if (plug == NULL)
+		return NULL;
+	g_string_append_printf(input, "nodename=%s\n", node);
+	if (argument[0] == '\0')
+		g_string_append_printf(input, "plug=%s\nport=%s\n", plug, plug);
+	else if (strcmp(argument, "none") != 0)
+		g_string_append_printf(input, "%s=%s\n", argument, plug);
+	return add_parameters(device, input) ? g_strdup(input->str) : NULL;
 }
 
 /* How long to wait for a fence device: management boards need some seconds to
@@ -136,99 +83,69 @@ fence_devices_input(const struct fence_device *device, const char *node,
 /* Exit status of every fence agent's action "status" if the node is on. */
 #define STATUS_ON 0
 
-/*
- * Stores a fence agent's input in a file in memory, because the input can
- * contain a password. Returns the descriptor, or -1.
- */
-static int
-store_input(const char *input)
-{
-	int fd = memfd_create("fence", MFD_CLOEXEC);
-	ssize_t length = (ssize_t)strlen(input);
-
-	if (fd < 0)
-		return -1;
-	if (write(fd, input, (size_t)length) != length ||
-	    lseek(fd, 0, SEEK_SET) != 0) {
-		close(fd);
-		return -1;
-	}
-	return fd;
-}
-
-/* A query to one fence device about one node. */
-struct query {
-	const char *node;
-	const struct fence_device *device;
-	const char *argv[2];
-	int input_fd;
+/* The queries, each to one fence device about one node. */
+struct queries {
+	unsigned n;
+	struct query {
+		const char *node, *argv[2];
+		char device[64], agent[64];
+	} list[RUNS_MAX];
+	struct run agents[RUNS_MAX];
 };
 
 /*
- * Returns false if the device does not fence the node, or if the fence agent's
- * input cannot be stored. The agent must not run without input, because its
- * default action cuts the power.
+ * The agent must not run without input, because its default action cuts the
+ * power. The input is no argument, because it can contain a password.
  */
-static bool
-prepare_query(const char *node, const struct fence_device *device,
-    struct query *ret_query)
+static void
+add_query(const struct xpath_element *device, const char *node,
+    struct queries *queries)
 {
-	char input[FENCE_INPUT_MAX];
+	g_autofree char *input = fence_devices_input(device, node);
+	struct query *query = &queries->list[queries->n];
+	int fd;
 
-	if (!fence_devices_input(device, node, input))
-		return false;
-	*ret_query = (struct query){ .node = node,
-		.device = device,
-		.argv = { device->agent },
-		.input_fd = store_input(input) };
-	return ret_query->input_fd > 0;
-}
-
-/* Runs the queries in parallel.  Returns the first with the answer "on", or
- * NULL. */
-static const struct query *
-run_queries(const struct query *queries, unsigned n)
-{
-	static struct run agents[RUNS_MAX];
-	const struct query *found = NULL;
-
-	for (unsigned i = 0; i < n; i++)
-		agents[i] = (struct run){ .argv = queries[i].argv,
-			.input_fd = queries[i].input_fd,
-			.deadline = moment_after(moment_now(), ANSWER_MS) };
-	(void)run_all(agents, n, NULL);
-	for (unsigned i = 0; i < n; i++) {
-		close(queries[i].input_fd);
-		if (found == NULL && agents[i].exit_status == STATUS_ON)
-			found = &queries[i];
-	}
-	return found;
+	*query = (struct query){ .node = node, .argv = { query->agent } };
+	TEXT_COPY(query->device, xpath_attribute(device, "id"));
+	TEXT_COPY(query->agent, xpath_attribute(device, "type"));
+	if (input == NULL || !g_str_has_prefix(query->agent, "fence_") ||
+	    strchr(query->agent, '/') != NULL)
+		return;
+	fd = tool_make_input(input, NULL);
+	if (fd > 0)
+		queries->agents[queries->n++] =
+		    (struct run){ .argv = query->argv,
+			    .input_fd = fd,
+			    .deadline = moment_after(moment_now(), ANSWER_MS) };
 }
 
 bool
 fence_devices_report_on(
     const char *const nodes[], unsigned nnodes, struct why *ret_why)
 {
-	static struct fence_devices devices;
-	static struct query queries[RUNS_MAX];
-	const struct query *found;
+	static struct queries queries;
+	const struct query *found = NULL;
 	struct cib_answer resources;
-	unsigned n = 0;
-	struct why why;
+	const struct xpath_element *document = NULL;
 
-	if (!cib_query("resources", moment_after(moment_now(), ANSWER_MS),
-		&resources, &why) ||
-	    !fence_devices_read(resources.text, resources.size, &devices, &why))
-		return false;
+	if (cib_query("resources", moment_after(moment_now(), ANSWER_MS),
+		&resources, ret_why))
+		document = xpath_read(resources.text, resources.size, ret_why);
+	queries.n = 0;
 	for (unsigned i = 0; i < nnodes; i++)
-		for (unsigned j = 0; j < devices.n && n < RUNS_MAX; j++)
-			n += prepare_query(
-			    nodes[i], &devices.device[j], &queries[n]);
-	found = run_queries(queries, n);
-	if (found == NULL)
-		return false;
-	why_set(ret_why,
-	    "%s is not off, according to its fence device %s. Repair the connection to it, or switch it off: pcs stonith fence %s --off",
-	    found->node, found->device->name, found->node);
-	return true;
+		XPATH_EACH (device, document, "//primitive[@class='stonith']")
+			if (queries.n < RUNS_MAX)
+				add_query(device, nodes[i], &queries);
+	(void)xpath_close(document);
+	(void)run_all(queries.agents, queries.n, NULL);
+	for (unsigned i = 0; i < queries.n; i++) {
+		close(queries.agents[i].input_fd);
+		if (found == NULL && queries.agents[i].exit_status == STATUS_ON)
+			found = &queries.list[i];
+	}
+	if (found != NULL)
+		why_set(ret_why,
+		    "%s is not off, according to its fence device %s. Repair the connection to it, or switch it off: pcs stonith fence %s --off",
+		    found->node, found->device, found->node);
+	return found != NULL;
 }

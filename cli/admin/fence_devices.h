@@ -9,39 +9,17 @@
 #define CLI_ADMIN_FENCE_DEVICES_H
 
 #include <stdbool.h>
-#include <stddef.h>
 
 struct why;
 
-#define FENCE_DEVICES_MAX 32
-#define FENCE_INPUT_MAX   4096
-
-struct fence_device {
-	char name[64];
-	char agent[64]; /* "fence_ipmilan" */
-	/* pcmk_host_map "n1:3;n2:4" or pcmk_host_list "n1 n2"; "" for any
-	 * node */
-	char hosts[1024];
-	char argument[32];           /* pcmk_host_argument, or "" */
-	char input[FENCE_INPUT_MAX]; /* agent parameters, one per line */
-};
-
-struct fence_devices {
-	unsigned n;
-	struct fence_device device[FENCE_DEVICES_MAX];
-};
-
-/* Parses the section "resources" of the CIB. Returns false and sets *why if it
- * is not XML. */
-bool fence_devices_read(const char *xml, size_t n,
-    struct fence_devices *ret_devices, struct why *why);
+struct xpath_element;
 
 /*
- * Writes the fence agent's input for the action "status". Returns false if the
- * device does not fence this node.
+ * Returns the fence agent's input for the action "status", for g_free().
+ * "device" is a primitive of the CIB. Returns NULL if it does not fence this
+ * node, or if its parameters cannot be passed to the agent.
  */
-bool fence_devices_input(const struct fence_device *device, const char *node,
-    char ret_input[FENCE_INPUT_MAX]);
+char *fence_devices_input(const struct xpath_element *device, const char *node);
 
 /* Returns true and sets *ret_why if a device reports that one of the nodes is
  * on.  Ignores devices that do not answer. */

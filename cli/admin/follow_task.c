@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/cluster/inquiry.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/driver.h"
@@ -24,10 +23,9 @@ static unsigned
 count_synchronous(const struct status_database *database)
 {
 	const struct status_node *primary = status_lookup_primary(database);
-	const struct status_node *node = database->nodes;
 	unsigned n = 0;
 
-	for (; node != NULL; node = node->next)
+	EACH_ELEMENT (node, database->nodes)
 		n += status_lookup_is_online(node) &&
 		     status_lookup_is_synchronous(primary, node);
 	return n;
@@ -239,22 +237,20 @@ poll_task(void *context, struct why *why)
 	const struct moment begun = followed->begun;
 	const enum task_step before = progress->step;
 	const struct status_node *node;
-	struct selection selection;
+	const struct status_database *database =
+	    selection_peek(followed->database, why);
 	bool is_refused;
 
-	followed->is_answered =
-	    selection_open(followed->database, &selection, why);
+	followed->is_answered = database != NULL;
 	if (!followed->is_answered)
 		return DRIVER_WAIT;
-	node = status_lookup_node(selection.database, progress->node);
-	if (is_order_dropped(progress, node, why)) {
-		selection_close(&selection);
+	node = status_lookup_node(database, progress->node);
+	if (is_order_dropped(progress, node, why))
 		return DRIVER_REFUSE;
-	}
 	/*
 	 * On a terminal, the progress bar replaces the lines with percentages.
 	 */
-	if ((task_progress_update(progress, selection.database, why) &&
+	if ((task_progress_update(progress, database, why) &&
 		(progress->step != before || !progress_is_live())) ||
 	    has_new_error(progress, node, why)) {
 		follow_print_progress(begun, why);
@@ -273,7 +269,6 @@ poll_task(void *context, struct why *why)
 			 ? is_rebuild_in_vain(node, begun, why)
 			 : progress->step == TASK_ASKED &&
 			       !status_lookup_would_start(node, why);
-	selection_close(&selection);
 	if (progress->step == TASK_DONE)
 		return DRIVER_DONE;
 	return is_refused ? DRIVER_REFUSE : DRIVER_WAIT;

@@ -90,18 +90,15 @@ has_its_standbys(
     const struct status_database *database, const struct status_node *primary)
 {
 	const struct status_rule *rule = database->record.rules;
-	const struct status_group *group;
 
 	if (rule == NULL)
 		return true;
 	while (rule->next != NULL)
 		rule = rule->next;
-	group = rule->groups;
-	for (; group != NULL; group = group->next) {
-		const struct status_member *one = group->of;
+	EACH_ELEMENT (group, rule->groups) {
 		int64_t n = 0;
 
-		for (; one != NULL; one = one->next)
+		EACH_ELEMENT (one, group->of)
 			n += is_waited_for(database, primary, one);
 		if (n < group->k)
 			return false;

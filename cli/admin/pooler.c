@@ -9,7 +9,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "cli/admin/pooler_code.h"
 #include "cli/admin/pooler_console.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
@@ -86,28 +85,36 @@ has_passed(struct moment deadline)
 	return moment_left_ms(deadline, moment_now()) == 0;
 }
 
+bool
+pooler_order_of(
+    const struct pooler_request *request, struct pooler_order *ret_order)
+{
+	memset(ret_order, 0, sizeof(*ret_order));
+	if (!wire_is_name(request->group) || !wire_is_name(request->database))
+		return false;
+	TEXT_COPY(ret_order->group, request->group);
+	TEXT_COPY(ret_order->database, request->database);
+	EACH_ELEMENT (name, request->poolers) {
+		if (ret_order->npoolers == POOLERS_MAX ||
+		    strlen(name->conninfo) >= CONNINFO_MAX)
+			return false;
+		strcpy(
+		    ret_order->poolers[ret_order->npoolers++], name->conninfo);
+	}
+	return ret_order->npoolers > 0;
+}
+
 /* Commands to PgBouncer's admin console. */
 
-/*
- * Sends a RESUME command, and returns true if the pooler is not paused
- * afterwards. The error "is not paused" is recognised by its text, because all
- * errors of PgBouncer's console have the same SQLSTATE.
- */
+/* Sends a RESUME command, and returns true if the pooler is not paused
+ * afterwards. */
 static bool
 send_resume(
     struct pooler_console *console, const char *command, struct why *why)
 {
 	pooler_console_send(console, command);
-	switch (pooler_console_await(console, from_now(REPLY_MS), why)) {
-	case CONSOLE_DONE:
-		return true;
-	case CONSOLE_REFUSED:
-		return strstr(why->text, "is not paused") != NULL;
-	case CONSOLE_PENDING:
-	case CONSOLE_LOST:
-		break;
-	}
-	return false;
+	return pooler_console_await(console, from_now(REPLY_MS), why) ==
+	       CONSOLE_DONE;
 }
 
 /*
@@ -260,18 +267,13 @@ count_started_addresses(const char *database, const char *node)
 static int
 count_primary_addresses(const char *database)
 {
-	const struct status_node *primary;
-	struct selection selection;
 	struct why why;
-	int n = -1;
+	const struct status_database *status = selection_peek(database, &why);
+	const struct status_node *primary = status_lookup_primary(status);
 
-	if (!selection_open(database, &selection, &why))
-		return -1;
-	primary = status_lookup_primary(selection.database);
-	if (primary != NULL && !selection.database->has.wish)
-		n = count_started_addresses(database, primary->name);
-	selection_close(&selection);
-	return n;
+	return primary != NULL && !status->has.wish
+		   ? count_started_addresses(database, primary->name)
+		   : -1;
 }
 
 static bool
@@ -450,26 +452,13 @@ const struct envelope_command pooler_guard_command = {
 static struct pause own_pause;
 
 static bool
-await_guard(struct remote_node *node)
-{
-	if (remote_receive(node))
-		return true;
-	if (node->state != REMOTE_OFFLINE)
-		language_line(stdout,
-		    "warning: %s could not resume the pooler if this command failed: %s",
-		    node->name, node->why.text);
-	return false;
-}
-
-static bool
 start_guards(const struct pooler_order *order, struct why *why)
 {
 	static struct remote_nodes nodes;
-	static struct settings corosync;
 	struct pooler_name names[POOLERS_MAX];
 	const struct pooler_request request = { order->group, order->database,
 		names };
-	bool has_guard;
+	bool has_guard = false;
 
 	progress_begin("waiting for a checkpoint before the pooler's pause");
 	for (unsigned i = 0; i < order->npoolers; i++)
@@ -477,14 +466,15 @@ start_guards(const struct pooler_order *order, struct why *why)
 			i + 1 < order->npoolers ? &names[i + 1] : NULL,
 			order->poolers[i]
 		};
-	(void)settings_read(&corosync);
-	remote_list(&corosync, &nodes);
-	for (unsigned i = 0; i < nodes.n; i++)
-		remote_send(&nodes.others[i], &pooler_guard_command, &request);
-	remote_send(&nodes.self, &pooler_guard_command, &request);
-	has_guard = await_guard(&nodes.self);
-	for (unsigned i = 0; i < nodes.n; i++)
-		has_guard |= await_guard(&nodes.others[i]);
+	(void)remote_read(&nodes);
+	remote_ask_all(&nodes, &pooler_guard_command, &request);
+	EACH_REMOTE (node, &nodes) {
+		has_guard |= node->has_succeeded;
+		if (!node->has_succeeded && node->state != REMOTE_OFFLINE)
+			language_line(stdout,
+			    "warning: %s could not resume the pooler if this command failed: %s",
+			    node->name, node->why.text);
+	}
 	progress_end();
 	(void)fflush(stdout);
 	return has_guard ||

@@ -16,8 +16,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct arguments;
-struct why;
+#include "cli/arguments.h"
+#include "cli/remote/remote_commands.h"
+#include "gauss/sessions/session.h"
+#include "lib/wire.h"
 
 /* Verifies that this user can pause all poolers, if there are any. */
 bool pooler_check(const struct arguments *arguments, struct why *why);
@@ -32,12 +34,6 @@ bool pooler_pause(
 /* Waits for a primary, and then resumes the poolers.  Prints its own error
  * message. */
 bool pooler_resume(void);
-
-/*
- * The remote command that starts one node's guard process, which resumes the
- * poolers if the command dies.
- */
-extern const struct envelope_command pooler_guard_command;
 
 struct pooler_guard_facts {
 	bool has_begun;  /* the command has announced the pause */
@@ -58,5 +54,16 @@ enum pooler_guard_verdict {
 
 enum pooler_guard_verdict decide_pooler_guard(
     const struct pooler_guard_facts *facts);
+
+struct pooler_order {
+	char group[WIRE_NAME_MAX];
+	char database[WIRE_NAME_MAX];
+	unsigned npoolers;
+	char poolers[POOLERS_MAX][CONNINFO_MAX];
+};
+
+/* Returns false if the request is incomplete or too large. */
+bool pooler_order_of(
+    const struct pooler_request *request, struct pooler_order *ret_order);
 
 #endif

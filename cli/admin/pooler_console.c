@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -125,12 +126,13 @@ copy_file(const char *path, bool has_passwords, const struct account *user)
 }
 
 static void
-write_option(FILE *out, const char *keyword, const char *value)
+write_option(GString *out, const char *keyword, const char *value)
 {
-	fprintf(out, "%s='", keyword);
+	g_string_append_printf(out, "%s='", keyword);
 	for (; *value != '\0'; value++)
-		fprintf(out, "%s%c", strchr("'\\", *value) ? "\\" : "", *value);
-	fputs("' ", out);
+		g_string_append_printf(
+		    out, "%s%c", strchr("'\\", *value) ? "\\" : "", *value);
+	g_string_append(out, "' ");
 }
 
 /* Returns the value of a connection option, or NULL if it is not set. */
@@ -146,11 +148,10 @@ value_of(const PQconninfoOption *options, const char *keyword)
 /* Appends the options that name the copies of the login files.  They override
  * earlier options of the connection string. */
 static void
-write_copies(FILE *out, const PQconninfoOption *given,
+write_copies(GString *out, const PQconninfoOption *given,
     const PQconninfoOption *defaults, const struct account *user)
 {
-	for (size_t i = 0; i < sizeof(login_files) / sizeof(login_files[0]);
-	     i++) {
+	for (size_t i = 0; i < G_N_ELEMENTS(login_files); i++) {
 		const struct login_file *file = &login_files[i];
 		const char *named = value_of(given, file->keyword);
 		char usual[64];
@@ -162,7 +163,7 @@ write_copies(FILE *out, const PQconninfoOption *given,
 		copy = copy_file(
 		    named != NULL ? named : usual, file->has_passwords, user);
 		if (copy >= 0)
-			fprintf(
+			g_string_append_printf(
 			    out, "%s=/proc/self/fd/%d ", file->keyword, copy);
 	}
 }
@@ -191,7 +192,7 @@ read_defaults(const char *service)
  * service.
  */
 static void
-write_options(FILE *out, const PQconninfoOption *options, bool has_service)
+write_options(GString *out, const PQconninfoOption *options, bool has_service)
 {
 	for (; options->keyword != NULL; options++)
 		if (options->val != NULL && options->val[0] != '\0' &&
@@ -207,22 +208,19 @@ resolve_conninfo(const char *conninfo, const struct account *user)
 	PQconninfoOption *given = libpq()->conninfoParse(conninfo, NULL);
 	PQconninfoOption *defaults =
 	    given == NULL ? NULL : read_defaults(value_of(given, "service"));
-	char *text = NULL;
-	size_t size;
-	FILE *out = defaults == NULL ? NULL : open_memstream(&text, &size);
+	GString *out = g_string_new("");
 
-	if (out != NULL) {
+	if (defaults != NULL) {
 		bool has_service = value_of(defaults, "host") != NULL ||
 				   value_of(defaults, "hostaddr") != NULL;
 
 		write_options(out, defaults, has_service);
 		write_options(out, given, has_service);
 		write_copies(out, given, defaults, user);
-		(void)fclose(out);
 	}
 	libpq()->conninfoFree(defaults);
 	libpq()->conninfoFree(given);
-	return text;
+	return g_string_free(out, defaults == NULL);
 }
 
 /* The code of the child process. */
@@ -251,9 +249,8 @@ leave_root(const struct account *account, struct why *why)
 static struct session *
 log_in(const char *conninfo, struct why *why)
 {
-	struct session *session = NULL;
+	g_autofree char *resolved = NULL;
 	struct account account;
-	char *resolved;
 
 	if (!account_find_named(PRIVILEGE_USER, &account)) {
 		why_set(why,
@@ -265,10 +262,9 @@ log_in(const char *conninfo, struct why *why)
 	if (resolved == NULL)
 		why_set(why, "no memory for a connection");
 	else if (leave_root(&account, why))
-		session = session_open_pooler(
+		return session_open_pooler(
 		    resolved, moment_after(moment_now(), LOGIN_MS), why);
-	free(resolved);
-	return session;
+	return NULL;
 }
 
 static bool
@@ -278,14 +274,23 @@ receive_request(int fd, struct console_request *ret_request)
 	       (ssize_t)sizeof(*ret_request);
 }
 
+/* RESUME of a pooler that is not paused counts as done. That error is
+ * recognised by its text, because all errors of PgBouncer's console have one
+ * SQLSTATE. */
 static enum console_reply
 execute(struct session *session, const char *command, struct why *why)
 {
+	const char *reply = why->text; /* PgBouncer's own words */
+
 	if (session_execute(
 		session, moment_after(moment_now(), COMMAND_MS), command, why))
 		return CONSOLE_DONE;
-	return session_sqlstate(session)[0] != '\0' ? CONSOLE_REFUSED
-						    : CONSOLE_LOST;
+	if (session_sqlstate(session)[0] == '\0')
+		return CONSOLE_LOST;
+	return g_str_has_prefix(command, "RESUME") &&
+		       strstr(reply, "is not paused") != NULL
+		   ? CONSOLE_DONE
+		   : CONSOLE_REFUSED;
 }
 
 static void

@@ -148,7 +148,6 @@ is_ready(const struct status_database *database, const char *to)
 struct readiness {
 	const char *database, *to;
 	struct selection *selection;
-	bool is_open;
 };
 
 /*
@@ -160,10 +159,7 @@ poll_readiness(void *context, struct why *why)
 {
 	struct readiness *wait = context;
 
-	if (wait->is_open)
-		selection_close(wait->selection);
-	wait->is_open = selection_open(wait->database, wait->selection, why);
-	if (!wait->is_open)
+	if (!selection_refresh(wait->database, wait->selection, why))
 		return DRIVER_REFUSE;
 	return is_ready(wait->selection->database, wait->to) ? DRIVER_DONE
 							     : DRIVER_WAIT;
@@ -177,11 +173,12 @@ primary_move_select(const char *database, const char *to,
 		.database = database, .to = to, .selection = ret_selection
 	};
 
+	*ret_selection = (struct selection){ 0 };
 	progress_begin(
 	    "waiting for a primary and a standby that has caught up");
 	(void)driver_repeat(poll_readiness, &wait, INTERVAL_MS, RETRY_MS, why);
 	progress_end();
-	return wait.is_open;
+	return ret_selection->database != NULL;
 }
 
 bool
@@ -246,18 +243,6 @@ may_request(const struct selection *selection, const char *to, struct why *why)
 }
 
 /*
- * Returns the requested node, or the best standby if the argument "to" is "".
- */
-static const struct status_node *
-find_next(const struct selection *selection, const char *to)
-{
-	const char *forecast = selection->database->outlook.node;
-
-	return status_lookup_node(
-	    selection->database, to[0] == '\0' ? forecast : to);
-}
-
-/*
  * Returns true if the node's only obstacle to a promotion is the resource
  * limits (ulimit) of its running server. A restart gives the server new limits.
  */
@@ -270,11 +255,12 @@ has_only_old_limits(const struct status_node *node)
 	       strcmp(node->objection, node->defect.sentence) == 0;
 }
 
-static const struct status_node *
-check_next(const struct selection *selection, const char *to,
+const struct status_node *
+primary_move_target(const struct selection *selection, const char *to,
     bool restarts_first, struct why *why)
 {
-	const struct status_node *next = find_next(selection, to);
+	const struct status_node *next = status_lookup_node(selection->database,
+	    to[0] == '\0' ? selection->database->outlook.node : to);
 
 	if (!may_request(selection, to, why))
 		return NULL;
@@ -287,13 +273,6 @@ check_next(const struct selection *selection, const char *to,
 		why_set(why, "%.64s could not take over: %.400s", next->name,
 		    next->objection);
 	return NULL;
-}
-
-const struct status_node *
-primary_move_target(
-    const struct selection *selection, const char *to, struct why *why)
-{
-	return check_next(selection, to, false, why);
 }
 
 const struct status_node *
@@ -314,13 +293,6 @@ primary_move_try(
 			 selection->database, answer->around.primary);
 }
 
-bool
-primary_move_is_possible(const struct selection *selection, const char *to,
-    bool restarts_first, struct why *why)
-{
-	return check_next(selection, to, restarts_first, why) != NULL;
-}
-
 /*
  * Requests the switchover, unless the primary has changed. Reads the status
  * again, because the checkpoint and the pausing of the poolers may have taken
@@ -330,18 +302,13 @@ static bool
 request_in_same_term(const struct selection *before, const char *to,
     const char *what, struct why *why)
 {
-	struct selection now;
-	bool ok;
+	const struct status_database *now = selection_peek(before->name, why);
 
-	if (!selection_open(before->name, &now, why))
-		return false;
-	if (now.database->record.term > before->database->record.term)
-		ok = why_fail(why,
+	if (now != NULL && now->record.term > before->database->record.term)
+		return why_fail(why,
 		    "the primary has changed meanwhile: see gaussha status");
-	else
-		ok = request_primary(&now, REQUEST_SWITCHOVER, to, what, why);
-	selection_close(&now);
-	return ok;
+	return now != NULL &&
+	       request_primary(before, REQUEST_SWITCHOVER, to, what, why);
 }
 
 /*

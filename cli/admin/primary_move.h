@@ -37,10 +37,11 @@ bool primary_move_switchover(const struct selection *selection,
 /*
  * Returns the node that would take over: the one named by the argument "to", or
  * the best standby if that is "". Returns NULL and sets *why if that node
- * cannot take over.
+ * cannot take over. restarts_first means that the standbys are restarted
+ * before.
  */
-const struct status_node *primary_move_target(
-    const struct selection *selection, const char *to, struct why *why);
+const struct status_node *primary_move_target(const struct selection *selection,
+    const char *to, bool restarts_first, struct why *why);
 
 /*
  * Like primary_move_target(), but the keepers make all checks of a real
@@ -49,11 +50,6 @@ const struct status_node *primary_move_target(
  */
 const struct status_node *primary_move_try(
     const struct selection *selection, const char *to, struct why *why);
-
-/* Returns true if a later switchover would find a successor.  restarts_first
- * means that the standbys are restarted before it. */
-bool primary_move_is_possible(const struct selection *selection, const char *to,
-    bool restarts_first, struct why *why);
 
 /*
  * Like selection_open(), but retries for some seconds while there seems to be

@@ -2,7 +2,6 @@
 #include "cli/admin/unlogged_tables.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -11,6 +10,7 @@
 #include "cli/cluster/status_lookup.h"
 #include "cli/follow.h"
 #include "cli/remote/remote.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/terminal/language.h"
 #include "gauss/files/unlogged_files.h"
 #include "gauss/instance.h"
@@ -46,23 +46,6 @@ static const char tables_query[] =
 static const char databases_query[] =
     "select datname from pg_database"
     " where datallowconn and datname <> 'template1' order by 1";
-
-struct unlogged_request {
-	const char *database;
-};
-
-/* The tables that were found.  The reply is sent even if the search has failed
- * in some database. */
-struct unlogged_reply {
-	const char *tables;
-};
-
-static const struct json_row request_rows[] = {
-	JSON_VALUE_ROW(unlogged_request, database),
-};
-static const struct json_row reply_rows[] = {
-	JSON_VALUE_ROW(unlogged_reply, tables),
-};
 
 struct table_search {
 	struct instance instance;
@@ -154,10 +137,8 @@ serve_search(const void *arguments, struct json *data, struct why *why)
 const struct envelope_command unlogged_tables_command = {
 	.name = "unlogged-tables",
 	.timeout_s = SEARCH_MS / 1000 + 2,
-	.arguments = &(const struct json_table)JSON_TABLE(
-	    unlogged_request, request_rows),
-	.data =
-	    &(const struct json_table)JSON_TABLE(unlogged_reply, reply_rows),
+	.arguments = &unlogged_request_table,
+	.data = &unlogged_reply_table,
 	.serve = serve_search,
 };
 
@@ -167,18 +148,12 @@ static bool
 is_reported_empty(const char *resource, const char *name)
 {
 	const struct status_node *node;
-	struct selection selection;
 	struct why why;
-	bool is_empty;
 
 	follow_surveys(resource);
-	if (!selection_open(resource, &selection, &why))
-		return false;
-	node = status_lookup_node(selection.database, name);
-	is_empty = status_lookup_is_online(node) &&
-		   status_lookup_answers(node) && node->no_unlogged_rows;
-	selection_close(&selection);
-	return is_empty;
+	node = status_lookup_node(selection_peek(resource, &why), name);
+	return status_lookup_is_online(node) && status_lookup_answers(node) &&
+	       node->no_unlogged_rows;
 }
 
 /* Returns false if the search is incomplete. It may have found tables anyway.
@@ -188,7 +163,6 @@ search_node(const char *resource, const char *name, const char **ret_tables,
     bool *ret_is_old, struct why *why)
 {
 	static struct remote_nodes nodes;
-	static struct settings corosync;
 	struct remote_node *node;
 	const struct unlogged_reply *reply;
 	bool ok;
@@ -197,8 +171,7 @@ search_node(const char *resource, const char *name, const char **ret_tables,
 	if (geteuid() != 0)
 		return is_reported_empty(resource, name) ||
 		       why_fail(why, "only root may; run this as root");
-	(void)settings_read(&corosync);
-	remote_list(&corosync, &nodes);
+	(void)remote_read(&nodes);
 	node = remote_find(&nodes, name);
 	if (node == NULL)
 		return why_fail(why, "corosync.conf has no node of this name");

@@ -21,7 +21,4 @@ struct why;
 bool unlogged_tables_check(const char *resource, const char *primary,
     bool is_accepted, bool *ret_has_rows, struct why *why);
 
-/* The remote command that searches one node's server for unlogged tables. */
-extern const struct envelope_command unlogged_tables_command;
-
 #endif

@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,66 +18,42 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-/* A substring. */
-struct piece {
-	const char *at;
-	size_t n;
-};
-
-static struct piece
-trim(struct piece piece)
-{
-	while (piece.n > 0 && strchr(" \t\r", piece.at[0]) != NULL) {
-		piece.at++;
-		piece.n--;
-	}
-	while (piece.n > 0 && strchr(" \t\r", piece.at[piece.n - 1]) != NULL)
-		piece.n--;
-	return piece;
-}
-
 static void
-add(struct settings *settings, const char *prefix, struct piece name,
-    struct piece value)
+add(struct settings *settings, const char *name, const char *value)
 {
 	struct settings_entry *setting = &settings->list[settings->n];
 
-	if (settings->n == SETTINGS_MAX ||
-	    strlen(prefix) + name.n >= sizeof(setting->name) ||
-	    value.n >= sizeof(setting->value) || name.n == 0)
-		return;
-	snprintf(setting->name, sizeof(setting->name), "%s%.*s", prefix,
-	    (int)name.n, name.at);
-	snprintf(setting->value, sizeof(setting->value), "%.*s", (int)value.n,
-	    value.at);
-	settings->n++;
+	if (settings->n < SETTINGS_MAX && name[0] != '\0' &&
+	    TEXT_COPY(setting->name, name) < SETTINGS_NAME_MAX &&
+	    TEXT_COPY(setting->value, value) < SETTINGS_VALUE_MAX)
+		settings->n++;
 }
 
 void
 settings_of_cmap(const char *text, struct settings *ret_settings)
 {
-	struct text_line line;
+	g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
 
 	ret_settings->n = 0;
-	while (text_next_line(&text, &line)) {
-		struct piece name = { line.at, 0 }, value;
-		const char *type = memchr(line.at, '(', line.length);
-		const char *equals = memchr(line.at, '=', line.length);
+	for (char **line = lines; *line != NULL; line++) {
+		char *type = strchr(*line, '('), *equals = strchr(*line, '=');
 
 		if (type == NULL || equals == NULL || type > equals)
 			continue;
-		name.n = (size_t)(type - line.at);
-		value.at = equals + 1;
-		value.n = line.length - (size_t)(value.at - line.at);
-		add(ret_settings, "", trim(name), trim(value));
+		*type = '\0';
+		add(ret_settings, g_strstrip(*line), g_strstrip(equals + 1));
 	}
 }
 
 static void
 add_entry(void *settings, const struct corosync_conf_entry *entry)
 {
-	add(settings, entry->prefix, (struct piece){ entry->key, entry->nkey },
-	    (struct piece){ entry->value, entry->nvalue });
+	g_autofree char *name = g_strdup_printf(
+	    "%s%.*s", entry->prefix, (int)entry->nkey, entry->key);
+	g_autofree char *value = g_strndup(entry->value, entry->nvalue);
+
+	if (entry->nkey > 0)
+		add(settings, name, value);
 }
 
 bool
@@ -138,17 +115,21 @@ settings_nodes(const struct settings *settings)
 	return n;
 }
 
+const char *
+settings_node_name(const struct settings *settings, unsigned node)
+{
+	const char *name = settings_of_node(settings, node, "name");
+
+	return name != NULL ? name
+			    : settings_of_node(settings, node, "ring0_addr");
+}
+
 bool
 settings_lists(const struct settings *settings, const char *node)
 {
-	for (unsigned i = 0; i < settings_nodes(settings); i++) {
-		const char *name = settings_of_node(settings, i, "name");
-
-		if (name == NULL)
-			name = settings_of_node(settings, i, "ring0_addr");
-		if (name != NULL && strcmp(name, node) == 0)
+	for (unsigned i = 0; i < settings_nodes(settings); i++)
+		if (g_strcmp0(settings_node_name(settings, i), node) == 0)
 			return true;
-	}
 	return false;
 }
 
@@ -307,8 +288,6 @@ settings_complete_tolerance_s(const struct settings *settings)
 	return 0;
 }
 
-#define LINE_SIZE 512
-
 /*
  * Lines look like "Dec 18 18:00:28.562 error   [MAIN  ] parse error in config:
  * ...", possibly without the time.  Output that bypasses corosync's log has no
@@ -323,7 +302,7 @@ message_of(const char *line)
 
 	if (tag == NULL || end == NULL || end < tag)
 		return line;
-	for (size_t i = 0; i < sizeof(levels) / sizeof(levels[0]); i++) {
+	for (size_t i = 0; i < G_N_ELEMENTS(levels); i++) {
 		const char *level = strstr(line, levels[i]);
 
 		if (level != NULL && level < tag)
@@ -335,14 +314,11 @@ message_of(const char *line)
 bool
 corosync_find_error(const char *output, char *ret_message, size_t size)
 {
-	while (*output != '\0') {
-		size_t n = strcspn(output, "\n");
-		char line[LINE_SIZE];
-		const char *message;
+	g_auto(GStrv) lines = g_strsplit(output, "\n", -1);
 
-		snprintf(line, sizeof(line), "%.*s", (int)n, output);
-		output += n + (output[n] == '\n');
-		message = message_of(line);
+	for (char **line = lines; *line != NULL; line++) {
+		const char *message = message_of(*line);
+
 		if (message == NULL ||
 		    message[strspn(message, " \t\r")] == '\0' ||
 		    strstr(message, "exiting with status") != NULL)
@@ -372,39 +348,30 @@ corosync_file_is_missing(void)
 bool
 corosync_file_lock(struct why *why)
 {
-	int fd = open(DIRECTORY, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	static int fd = -1;
 
 	if (fd < 0)
+		fd = open(DIRECTORY, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (fd < 0)
 		return fail(why, "opened", DIRECTORY);
-	if (flock(fd, LOCK_EX | LOCK_NB) == 0)
-		return true;
-	why_set(why,
-	    "another gaussha command that changes corosync.conf is running on this node, or waits for confirmation");
-	close(fd);
-	return false;
+	return flock(fd, LOCK_EX | LOCK_NB) == 0 ||
+	       why_fail(why,
+		   "another gaussha command that changes corosync.conf is running on this node, or waits for confirmation");
 }
 
 bool
 corosync_file_read(char ret_text[COROSYNC_CONF_MAX], struct why *why)
 {
-	int fd = open(COROSYNC_FILE, O_RDONLY | O_CLOEXEC);
-	ssize_t n, total = 0;
+	ssize_t n = small_file_read(
+	    DIRECTORY, "corosync.conf", ret_text, COROSYNC_CONF_MAX);
 
-	if (fd < 0)
+	if (n < 0 && n != -EFBIG) {
+		errno = (int)-n;
 		return fail(why, _("read"), COROSYNC_FILE);
-	do {
-		n = read(fd, ret_text + total,
-		    (size_t)(COROSYNC_CONF_MAX - 1 - total));
-		total += n > 0 ? n : 0;
-	} while (n > 0);
-	close(fd);
-	if (n < 0)
-		return fail(why, _("read"), COROSYNC_FILE);
-	ret_text[total] = '\0';
-	if (total < COROSYNC_CONF_MAX - 1 && strlen(ret_text) == (size_t)total)
-		return true;
-	return why_fail(
-	    why, "%s is too long, or not a text file", COROSYNC_FILE);
+	}
+	return (n >= 0 && strlen(ret_text) == (size_t)n) ||
+	       why_fail(
+		   why, "%s is too long, or not a text file", COROSYNC_FILE);
 }
 
 /* Writes the new file, with the owner and permissions of the old one. */
@@ -457,45 +424,23 @@ install_new_file(struct why *why)
 
 #define TEST_MS 15000
 
-static struct run test;
-
-/* Runs corosync with another configuration file.  Corosync 3 takes its path
- * from the option -c, corosync 2 from an environment variable. */
-static bool
-run_test(const char *const argv[], const char *path, struct why *why)
-{
-	char variable[512];
-	const char *const env[] = { "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
-		variable, NULL };
-
-	snprintf(
-	    variable, sizeof(variable), "COROSYNC_MAIN_CONFIG_FILE=%s", path);
-	test = (struct run){ .argv = argv,
-		.env = env,
-		.deadline = moment_after(moment_now(), TEST_MS) };
-	return run(&test, why);
-}
-
-static bool
-is_version_2(void)
-{
-	return strstr(test.output, "invalid option") != NULL;
-}
-
 /* Has corosync test a new configuration file, which must be in the directory of
  * corosync.conf, because corosync reads further files from there.  Does not
  * find errors that only votequorum reports when it starts. */
 static bool
 passes_test(const char *path, struct why *why)
 {
-	const char *const version_3[] = { "corosync", "-c", path, "-t", NULL };
-	const char *const version_2[] = { "corosync", "-t", NULL };
+	const char *const argv[] = { "corosync", "-c", path, "-t", NULL };
+	const char *const env[] = { "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+		NULL };
+	struct run test = { .argv = argv,
+		.env = env,
+		.deadline = moment_after(moment_now(), TEST_MS) };
 	char message[WHY_MAX / 2];
 
-	if (run_test(version_3, path, why) ||
-	    (is_version_2() && run_test(version_2, path, why)))
+	if (run(&test, why))
 		return true;
-	if (test.exit_status < 0 || is_version_2())
+	if (test.exit_status < 0)
 		why_prefix(why,
 		    "the new corosync.conf is not installed, because corosync -t could not test it");
 	else if (corosync_find_error(test.output, message, sizeof(message)))

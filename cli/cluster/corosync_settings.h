@@ -64,8 +64,11 @@ long settings_number(
 /* Returns the number of nodes in nodelist. */
 unsigned settings_nodes(const struct settings *settings);
 
-/* Returns true if nodelist has this node.  A node without a name is called by
- * its first address. */
+/* Returns the name of the node with this index, or else its first address, or
+ * NULL. */
+const char *settings_node_name(const struct settings *settings, unsigned node);
+
+/* Returns true if nodelist has a node that settings_node_name() calls so. */
 bool settings_lists(const struct settings *settings, const char *node);
 
 /* Returns the number of links, by counting the first node's addresses. */

@@ -12,7 +12,6 @@
 #include "cli/cluster/status_excerpt.h"
 #include "lib/account.h"
 #include "lib/why.h"
-#include "protocol/client.h"
 #include "protocol/keeper_calls.h"
 #include "protocol/keeper_socket.h"
 

@@ -19,10 +19,14 @@ struct why;
 
 #define JSON_TABLE_DEPTH_MAX 32
 
+/* A text in any encoding. It is sent with %XX for special bytes. */
+typedef const char *json_bytes;
+
 enum json_row_kind {
 	JSON_ROW_FLAG,   /* bool */
 	JSON_ROW_NUMBER, /* int64_t */
 	JSON_ROW_TEXT,   /* const char * */
+	JSON_ROW_BYTES,  /* json_bytes */
 	JSON_ROW_HAS,    /* bool: the key is present, whatever its value */
 	JSON_ROW_OBJECT, /* an embedded structure */
 	JSON_ROW_LIST,   /* a pointer to the first element */
@@ -46,6 +50,11 @@ struct json_table {
 	size_t nrows;
 };
 
+/* Runs the following statement for each element of a list. */
+#define EACH_ELEMENT(element, list)                                            \
+	for (__typeof__(*(list)) *element = (list); element != NULL;           \
+	     element = element->next)
+
 /*
  * JSON_KIND_OF() derives a row's kind from the type of the member. A type other
  * than these three causes a compile error.
@@ -62,6 +71,8 @@ struct json_table {
 	{ #member, JSON_KIND_OF(tag, member), offsetof(struct tag, member), NULL }
 #define JSON_ELEMENT_ROW(tag, member)                                          \
 	{ NULL, JSON_KIND_OF(tag, member), offsetof(struct tag, member), NULL }
+#define JSON_BYTES_ROW(tag, member)                                            \
+	{ #member, JSON_ROW_BYTES, offsetof(struct tag, member), NULL }
 #define JSON_HAS_ROW(tag, member)                                              \
 	{ #member, JSON_ROW_HAS, offsetof(struct tag, has.member), NULL }
 /*

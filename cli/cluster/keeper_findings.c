@@ -25,9 +25,7 @@ void
 keeper_findings_add(
     const struct status_database *database, struct findings *findings)
 {
-	const struct status_finding *listed = database->findings;
-
-	for (; listed != NULL; listed = listed->next) {
+	EACH_ELEMENT (listed, database->findings) {
 		struct finding *finding = findings_add(findings,
 		    findings_parse_severity(listed->severity), "", "%s",
 		    listed->sentence);

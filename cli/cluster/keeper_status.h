@@ -2,8 +2,9 @@
 /*
  * keeper_status.h - the keeper's status and history as structures.
  *
- * A member has the name of its JSON key, and one row in keeper_status.c.  Keys
- * without a member are ignored, because later keepers add some.
+ * A member has the name of its JSON key; packaging/json_tables derives the
+ * parser's tables from this file. Keys without a member are ignored, because
+ * later keepers add some.
  *
  * If a key is absent, null or of another type, its member is 0, false, "" or an
  * empty list; a text is never NULL.  Where absence matters, a flag of the same
@@ -18,9 +19,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct json_storage;
-struct json_table;
-struct why;
+#include "cli/cluster/json_table.h"
 
 struct status_text {
 	const struct status_text *next;
@@ -370,10 +369,6 @@ bool keeper_history_parse(
 void keeper_status_free(struct keeper_status *status);
 void keeper_history_free(struct keeper_history *history);
 
-/*
- * The tables are exported so that tests can compare their keys with the
- * keeper's output.
- */
 extern const struct json_table keeper_status_table, keeper_history_table;
 
 #endif

@@ -25,23 +25,38 @@ selection_open(
 	return true;
 }
 
+bool
+selection_refresh(
+    const char *name, struct selection *selection, struct why *why)
+{
+	selection_close(selection);
+	return selection_open(name, selection, why);
+}
+
+const struct status_database *
+selection_peek(const char *name, struct why *why)
+{
+	static struct selection last;
+
+	return selection_refresh(name, &last, why) ? last.database : NULL;
+}
+
 enum selection_error
 selection_error(const char *name)
 {
-	enum selection_error error = SELECTION_ERROR_UNKNOWN;
-	struct selection selection;
 	struct why unknown;
+	const struct status_database *only =
+	    name[0] == '\0' ? NULL : selection_peek("", &unknown);
 
-	if (name[0] == '\0' || !selection_open("", &selection, &unknown))
+	if (only == NULL)
 		return SELECTION_ERROR_NONE;
-	if (status_lookup_node(selection.database, name) != NULL)
-		error = SELECTION_ERROR_IS_NODE;
-	selection_close(&selection);
-	return error;
+	return status_lookup_node(only, name) != NULL ? SELECTION_ERROR_IS_NODE
+						      : SELECTION_ERROR_UNKNOWN;
 }
 
 void
 selection_close(struct selection *selection)
 {
 	keeper_status_free(&selection->status);
+	selection->database = NULL;
 }

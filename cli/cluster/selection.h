@@ -27,6 +27,15 @@ struct selection {
 bool selection_open(
     const char *name, struct selection *ret_selection, struct why *why);
 
+/* Like selection_open(), for a selection that is open, closed or all zeros.
+ * After a failure it is closed, and its member "database" is NULL. */
+bool selection_refresh(
+    const char *name, struct selection *selection, struct why *why);
+
+/* Like selection_open(), but returns only the database, or NULL. It is valid
+ * until the next call. */
+const struct status_database *selection_peek(const char *name, struct why *why);
+
 /* Why selection_open() found no database of this name. */
 enum selection_error {
 	/* The database exists, or the keeper does not answer. */

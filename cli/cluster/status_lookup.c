@@ -42,16 +42,14 @@ status_lookup_database(
 const struct status_node *
 status_lookup_node(const struct status_database *database, const char *name)
 {
-	const struct status_node *node =
-	    database == NULL ? NULL : database->nodes;
-
 	/* A node that has not reported yet has an empty name. A search for ""
 	 * must not find it. */
-	if (name[0] == '\0')
+	if (database == NULL || name[0] == '\0')
 		return NULL;
-	while (node != NULL && strcmp(node->name, name) != 0)
-		node = node->next;
-	return node;
+	EACH_ELEMENT (node, database->nodes)
+		if (strcmp(node->name, name) == 0)
+			return node;
+	return NULL;
 }
 
 const struct status_node *
@@ -126,8 +124,7 @@ status_lookup_primary(const struct status_database *database)
 
 	if (database == NULL)
 		return NULL;
-	for (const struct status_node *node = database->nodes; node != NULL;
-	     node = node->next)
+	EACH_ELEMENT (node, database->nodes)
 		if (status_lookup_is_primary(node) &&
 		    (primary == NULL ||
 			node->id == database->record.primary.id))
@@ -147,16 +144,13 @@ const struct status_standby *
 status_lookup_standby(
     const struct status_node *primary, const struct status_node *node)
 {
-	const struct status_standby *standby;
-
 	if (primary == NULL || node == NULL ||
 	    node->application_name[0] == '\0')
 		return NULL;
-	standby = primary->standbys;
-	while (standby != NULL &&
-	       strcmp(standby->name, node->application_name) != 0)
-		standby = standby->next;
-	return standby;
+	EACH_ELEMENT (standby, primary->standbys)
+		if (strcmp(standby->name, node->application_name) == 0)
+			return standby;
+	return NULL;
 }
 
 bool
@@ -240,8 +234,7 @@ status_lookup_newest(const struct status_database *database)
 {
 	const char *newest = "";
 
-	for (const struct status_node *node = database->nodes; node != NULL;
-	     node = node->next)
+	EACH_ELEMENT (node, database->nodes)
 		if (status_lookup_is_online(node) &&
 		    strverscmp(node->version, newest) > 0)
 			newest = node->version;
@@ -285,10 +278,8 @@ status_lookup_would_start(const struct status_node *node, struct why *why)
 bool
 status_lookup_rule_has(const struct status_rule *rule, const char *node)
 {
-	for (const struct status_group *group = rule->groups; group != NULL;
-	     group = group->next)
-		for (const struct status_member *at = group->of; at != NULL;
-		     at = at->next)
+	EACH_ELEMENT (group, rule->groups)
+		EACH_ELEMENT (at, group->of)
 			if (strcmp(at->name, node) == 0)
 				return true;
 	return false;

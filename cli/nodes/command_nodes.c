@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "backup/backup_setup.h"
+#include "cli/admin/corosync_change.h"
 #include "cli/arguments.h"
 #include "cli/cluster/corosync_settings.h"
 #include "cli/cluster/pacemaker_state.h"
@@ -25,7 +26,6 @@
 #include "cli/terminal/summary.h"
 #include "cli/tool.h"
 #include "cpg/decide_device_votes.h"
-#include "gauss/files/small_file.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "ocf/pacemaker.h"
@@ -35,20 +35,6 @@
 /* How long the copy to a new node may make no progress. */
 #define COPY_MS   300000
 #define SETTLE_MS 150000
-
-static bool
-note_removal(const char *node, struct why *why)
-{
-	int error = small_file_write(
-	    NODES_NOTE_DIRECTORY, NODES_NOTE, node, strlen(node));
-
-	if (error != 0)
-		why_set(why,
-		    NODES_NOTE_DIRECTORY "/" NODES_NOTE
-					 " cannot be written: %s",
-		    strerror(-error));
-	return error == 0;
-}
 
 /* Removes pcs's token for the node.  "pcs host deauth" fails because it cannot
  * reach that node, but removes the token anyway, so its exit status is
@@ -78,7 +64,7 @@ drop_token(const char *node, struct why *why)
 bool
 nodes_apply_begin_removal(const char *node, bool is_lost, struct why *why)
 {
-	return note_removal(node, why) &&
+	return unfinished_store_payload(UNFINISHED_REMOVE, node, why) &&
 	       (!is_lost || !nodes_observe_rejects_token(node) ||
 		   drop_token(node, why));
 }
@@ -96,21 +82,11 @@ nodes_apply_forget(const char *node, struct why *why)
 }
 
 static bool
-set_votes(unsigned votes, struct why *why)
+edit_votes(const char *text, const void *votes,
+    char ret_text[COROSYNC_CONF_MAX], struct why *why)
 {
-	static char before[COROSYNC_CONF_MAX], after[COROSYNC_CONF_MAX];
-	static bool is_locked;
-
-	/*
-	 * The lock of corosync.conf is held until this process exits. gaussha
-	 * quorum enable needs that lock too, but no plan runs it after this
-	 * step.
-	 */
-	is_locked = is_locked || corosync_file_lock(why);
-	return is_locked && corosync_file_read(before, why) &&
-	       corosync_conf_set_votes(before, votes, after, why) &&
-	       (strcmp(before, after) == 0 ||
-		   corosync_file_replace(after, why));
+	return corosync_conf_set_votes(
+	    text, *(const unsigned *)votes, ret_text, why);
 }
 
 /*
@@ -125,8 +101,10 @@ restore_votes(void)
 	struct why why;
 
 	if (settings_read(&corosync) && settings_nodes(&corosync) > 1)
-		(void)set_votes(
-		    decide_device_votes(settings_nodes(&corosync)), &why);
+		(void)corosync_change_here(edit_votes,
+		    &(unsigned){
+			decide_device_votes(settings_nodes(&corosync)) },
+		    &why);
 }
 
 static bool
@@ -178,8 +156,10 @@ run_step(const struct nodes_facts *facts, const struct nodes_plan *plan,
 		       nodes_apply_forget(step->args[step->nargs - 1], why);
 	plan_print_steps(&plan->script, i, i + 1, stdout);
 	(void)fflush(stdout);
+	/* This locks corosync.conf until the process exits. gaussha quorum
+	 * enable needs that lock too, but no plan runs it after this step. */
 	if (action == NODES_SET_VOTES)
-		return set_votes(plan->votes, why);
+		return corosync_change_here(edit_votes, &plan->votes, why);
 	if (action == NODES_AWAIT_NO_FAILURE)
 		return pacemaker_await_no_failure("", why) &&
 		       pacemaker_await_idle(SETTLE_MS, why);
@@ -305,6 +285,50 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 					   : plan_last_act(CONCLUDE);
 }
 
+static void
+summarise_addition(const struct nodes_facts *facts, struct summary *summary)
+{
+	const char *name = facts->node.name;
+
+	summary_add(summary, "Action",
+	    facts->is_listed ? _("finish adding %s (%s) to the cluster")
+			     : _("add %s (%s) to the cluster"),
+	    name, facts->node.addresses[0]);
+	summary_add(summary, "Nodes", "%s %s afterwards", facts->others, name);
+	summary_add(summary, "Clients",
+	    "stay connected; commits may pause, and the copy loads the primary");
+	summary_add(
+	    summary, "Data", "%s copies the database from the primary", name);
+	if (facts->nothers > 1)
+		summary_add(summary, "Undo", "gaussha remove %s --apply", name);
+	else
+		summary_add(
+		    summary, "Undo", "pcs cluster node remove %s", name);
+}
+
+static void
+summarise_removal(const struct nodes_facts *facts,
+    const struct nodes_plan *plan, struct summary *summary)
+{
+	const char *name = facts->node.name;
+
+	summary_add(summary, "Action",
+	    facts->is_listed ? _("remove %s from the cluster%s")
+			     : _("finish removing %s from the cluster%s"),
+	    name,
+	    facts->is_listed && !facts->is_online ? _("; it must stay off")
+						  : "");
+	summary_add(summary, "Nodes", "%s afterwards%s", facts->others,
+	    plan->allows_lone_primary ? _("; one alone may acknowledge commits")
+				      : "");
+	summary_add(
+	    summary, "Clients", "stay connected, except readers on %s", name);
+	summary_add(
+	    summary, "Data", "no commit is lost; %s keeps its files", name);
+	summary_add(summary, "Undo",
+	    "gaussha prepare on %s, then gaussha add %s --apply", name, name);
+}
+
 static bool
 describe(void *state, const struct driver_attempt *attempt,
     const struct driver_step *step, struct driver_question *question,
@@ -322,15 +346,17 @@ describe(void *state, const struct driver_attempt *attempt,
 	question->keeps_facts = false;
 	question->unapplied = _(
 	    "# Nothing was changed. To run these commands, repeat this one with --apply.");
-	it->request->summarise(&it->facts, &it->plan, &question->summary);
-	if (it->request->joins)
+	if (it->request->joins) {
+		summarise_addition(&it->facts, &question->summary);
 		why_set(&question->declined,
 		    "not confirmed: %s was not added" SUMMARY_YES_HINT,
 		    it->facts.node.name);
-	else
+	} else {
+		summarise_removal(&it->facts, &it->plan, &question->summary);
 		why_set(&question->declined,
 		    "not confirmed: %s was not removed" SUMMARY_YES_HINT,
 		    it->facts.node.name);
+	}
 	return true;
 }
 
@@ -360,7 +386,7 @@ conclude(const struct change_run *it)
 {
 	const struct nodes_request *request = it->request;
 
-	(void)small_file_remove(NODES_NOTE_DIRECTORY, NODES_NOTE);
+	(void)unfinished_store_payload(UNFINISHED_REMOVE, "", NULL);
 	if (!request->joins || request->is_replacement)
 		nodes_change_warn_of_keys();
 	if (request->joins)
@@ -433,84 +459,29 @@ nodes_change(const struct arguments *arguments,
 	return NODES_FAILED;
 }
 
-/*
- * Implements gaussha add and remove. Completes the request from the arguments,
- * and returns the exit status.
- */
+/* Implements gaussha add and remove, and returns the exit status. */
 static int
-nodes_change_run(
-    const struct arguments *arguments, struct nodes_request *request)
+nodes_change_run(const struct arguments *arguments, bool joins)
 {
+	struct nodes_request request = { .gateway = arguments->gateway,
+		.joins = joins };
 	struct why why;
 
-	request->gateway = arguments->gateway;
 	if (!nodes_change_parse(
-		arguments->operand, arguments->addr, &request->node, &why) ||
-	    nodes_change(arguments, request, "", &why) != NODES_DONE)
+		arguments->operand, arguments->addr, &request.node, &why) ||
+	    nodes_change(arguments, &request, "", &why) != NODES_DONE)
 		return output_failure(&why);
 	return 0;
-}
-
-void
-command_add_summarise(const struct nodes_facts *facts,
-    const struct nodes_plan *plan, struct summary *summary)
-{
-	const char *name = facts->node.name;
-
-	(void)plan;
-	summary_add(summary, "Action",
-	    facts->is_listed ? _("finish adding %s (%s) to the cluster")
-			     : _("add %s (%s) to the cluster"),
-	    name, facts->node.addresses[0]);
-	summary_add(summary, "Nodes", "%s %s afterwards", facts->others, name);
-	summary_add(summary, "Clients",
-	    "stay connected; commits may pause, and the copy loads the primary");
-	summary_add(
-	    summary, "Data", "%s copies the database from the primary", name);
-	if (facts->nothers > 1)
-		summary_add(summary, "Undo", "gaussha remove %s --apply", name);
-	else
-		summary_add(
-		    summary, "Undo", "pcs cluster node remove %s", name);
 }
 
 int
 command_add(const struct arguments *arguments)
 {
-	struct nodes_request request = { .joins = true,
-		.summarise = command_add_summarise };
-
-	return nodes_change_run(arguments, &request);
-}
-
-static void
-summarise_removal(const struct nodes_facts *facts,
-    const struct nodes_plan *plan, struct summary *summary)
-{
-	const char *name = facts->node.name;
-
-	summary_add(summary, "Action",
-	    facts->is_listed ? _("remove %s from the cluster%s")
-			     : _("finish removing %s from the cluster%s"),
-	    name,
-	    facts->is_listed && !facts->is_online ? _("; it must stay off")
-						  : "");
-	summary_add(summary, "Nodes", "%s afterwards%s", facts->others,
-	    plan->allows_lone_primary ? _("; one alone may acknowledge commits")
-				      : "");
-	summary_add(
-	    summary, "Clients", "stay connected, except readers on %s", name);
-	summary_add(
-	    summary, "Data", "no commit is lost; %s keeps its files", name);
-	summary_add(summary, "Undo",
-	    "gaussha prepare on %s, then gaussha add %s --apply", name, name);
+	return nodes_change_run(arguments, true);
 }
 
 int
 command_remove(const struct arguments *arguments)
 {
-	struct nodes_request request = { .joins = false,
-		.summarise = summarise_removal };
-
-	return nodes_change_run(arguments, &request);
+	return nodes_change_run(arguments, false);
 }

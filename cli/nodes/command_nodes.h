@@ -46,7 +46,4 @@ enum nodes_result nodes_change(const struct arguments *arguments,
 /* Prints what to do about the credentials on a removed server. */
 void nodes_change_warn_of_keys(void);
 
-void command_add_summarise(const struct nodes_facts *facts,
-    const struct nodes_plan *plan, struct summary *summary);
-
 #endif

@@ -8,7 +8,6 @@
 #include "cli/arguments.h"
 #include "cli/check/check_facts.h"
 #include "cli/cluster/corosync_settings.h"
-#include "cli/cluster/inquiry.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/driver.h"
@@ -25,7 +24,6 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/summary.h"
 #include "cli/tls/decide_tls.h"
-#include "gauss/files/small_file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 #include "protocol/keeper_calls.h"
@@ -39,26 +37,10 @@ is_member(const struct status_node *node)
 static bool
 is_of_member(const struct status_database *database, const char *address)
 {
-	const struct status_node *node = database->nodes;
-
-	while (node != NULL &&
-	       (!is_member(node) || strcmp(node->address, address) != 0))
-		node = node->next;
-	return node != NULL;
-}
-
-/*
- * Returns a node that has not reported the addresses in its replconninfo, as
- * just after its start, or NULL.
- */
-static const struct status_node *
-find_unreported(const struct status_database *database)
-{
-	const struct status_node *node = database->nodes;
-
-	while (node != NULL && (!is_member(node) || node->peers[0] != '\0'))
-		node = node->next;
-	return node;
+	EACH_ELEMENT (node, database->nodes)
+		if (is_member(node) && strcmp(node->address, address) == 0)
+			return true;
+	return false;
 }
 
 /*
@@ -76,10 +58,11 @@ find_lost_address(const struct status_database *database,
 	const struct status_node *old =
 	    status_lookup_node(database, options->old);
 	const char *reported = old == NULL ? "" : old->address;
-	const struct status_node *node = database->nodes;
 
 	snprintf(ret_from, 64, "%s", reported);
-	for (; node != NULL && reported[0] == '\0'; node = node->next) {
+	if (reported[0] != '\0')
+		return true;
+	EACH_ELEMENT (node, database->nodes) {
 		const char *peers = node->peers;
 		char address[NODE_CONF_NAME_MAX];
 
@@ -106,11 +89,12 @@ find_lost_address(const struct status_database *database,
 		snprintf(ret_from, 64, "%s", to);
 	if (ret_from[0] != '\0')
 		return true;
-	node = find_unreported(database);
-	if (node != NULL)
-		return why_fail(why,
-		    "the database of %s has not reported its replconninfo: repeat the command when it runs",
-		    node->name);
+	/* A node reports its replconninfo only some seconds after its start. */
+	EACH_ELEMENT (node, database->nodes)
+		if (is_member(node) && node->peers[0] == '\0')
+			return why_fail(why,
+			    "the database of %s has not reported its replconninfo: repeat the command when it runs",
+			    node->name);
 	return why_fail(
 	    why, "no node is lost that could be \"%s\"", options->old);
 }
@@ -250,12 +234,10 @@ replace_plan_make(const struct status_database *database,
 const char *
 replace_plan_missing(const struct status_database *database, const char *to)
 {
-	const struct status_node *node = database->nodes;
-
-	while (
-	    node != NULL && (!is_member(node) || items_have(node->peers, to)))
-		node = node->next;
-	return node == NULL ? NULL : node->name;
+	EACH_ELEMENT (node, database->nodes)
+		if (is_member(node) && !items_have(node->peers, to))
+			return node->name;
+	return NULL;
 }
 
 #define CHANGED_MS 30000
@@ -340,7 +322,6 @@ enum replace_action {
 struct removal {
 	const struct arguments *arguments;
 	char password[PASSWORD_MAX]; /* from --password-file, or "" */
-	bool is_open;
 	struct selection selection;
 	struct replace_options options;
 	bool only_adds; /* the old node has been removed already */
@@ -354,22 +335,21 @@ struct removal {
 static struct driver_step
 poll_peers(void *state, struct why *why)
 {
-	struct driver_step step = { .verdict = DRIVER_DONE,
-		.timeout_ms = CHANGED_MS };
 	const struct removal *it = state;
-	struct selection selection;
-	const char *missing;
+	const struct status_database *database =
+	    selection_peek(it->selection.name, why);
+	const char *missing = database == NULL
+				  ? NULL
+				  : replace_plan_missing(database, it->plan.to);
 
-	if (!selection_open(it->selection.name, &selection, why))
-		return (struct driver_step){ .verdict = DRIVER_REFUSE };
-	missing = replace_plan_missing(selection.database, it->plan.to);
-	if (missing != NULL) {
-		why_set(why, "%s has not added %s to its configuration",
-		    missing, it->plan.to);
-		step.verdict = DRIVER_WAIT;
-	}
-	selection_close(&selection);
-	return step;
+	if (missing == NULL)
+		return (struct driver_step){ .verdict = database == NULL
+							    ? DRIVER_REFUSE
+							    : DRIVER_DONE };
+	why_set(why, "%s has not added %s to its configuration", missing,
+	    it->plan.to);
+	return (struct driver_step){ .verdict = DRIVER_WAIT,
+		.timeout_ms = CHANGED_MS };
 }
 
 static bool
@@ -474,10 +454,7 @@ observe(void *state, struct why *why)
 	struct nodes_request request = { .is_replacement = true };
 	static struct check_cluster cluster;
 
-	if (it->is_open)
-		selection_close(&it->selection);
-	it->is_open = selection_open(arguments->database, &it->selection, why);
-	if (!it->is_open)
+	if (!selection_refresh(arguments->database, &it->selection, why))
 		return false;
 	it->options = (struct replace_options){ arguments->operand,
 		arguments->second, arguments->addr, count_links(),
@@ -587,10 +564,9 @@ static enum nodes_result
 add_node(
     const struct arguments *arguments, const char *password, struct why *why)
 {
-	struct nodes_request request = { .gateway = "",
-		.joins = true,
-		.is_replacement = true,
-		.summarise = command_add_summarise };
+	struct nodes_request request = {
+		.gateway = "", .joins = true, .is_replacement = true
+	};
 
 	if (!nodes_change_parse(
 		arguments->second, arguments->addr, &request.node, why))
@@ -633,8 +609,8 @@ add_or_advise(const struct removal *it, struct why *why)
 		 * command.
 		 */
 		if (arguments->apply)
-			(void)small_file_remove(
-			    NODES_NOTE_DIRECTORY, NODES_NOTE);
+			(void)unfinished_store_payload(
+			    UNFINISHED_REMOVE, "", NULL);
 		return true;
 	}
 	if (arguments->apply && adds_node(arguments))
@@ -666,7 +642,7 @@ command_replace(const struct arguments *arguments)
 	ok = driver_reach(
 		 &command, &removal, arguments, arguments->apply, &why) &&
 	     add_or_advise(&removal, &why);
-	if (removal.is_open)
-		selection_close(&removal.selection);
+
+	selection_close(&removal.selection);
 	return ok ? 0 : output_failure(&why);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/nodes/nodes_observe.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +17,7 @@
 #include "cli/cluster/status_lookup.h"
 #include "cli/items.h"
 #include "cli/remote/remote.h"
+#include "cli/remote/unfinished.h"
 #include "cli/setup/decide_create.h"
 #include "cli/setup/node_list.h"
 #include "cli/setup/pcsd.h"
@@ -23,7 +25,6 @@
 #include "cli/setup/tcp_probe.h"
 #include "cli/tls/tls_files.h"
 #include "cli/tool.h"
-#include "gauss/files/small_file.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "ocf/pacemaker.h"
@@ -299,11 +300,7 @@ read_controller(struct known_nodes *ret_known)
 static bool
 is_leaving(const char *node)
 {
-	char name[NODE_CONF_NAME_MAX];
-
-	return small_file_read(
-		   NODES_NOTE_DIRECTORY, NODES_NOTE, name, sizeof(name)) > 0 &&
-	       items_same(name, node);
+	return items_same(unfinished_read_payload(UNFINISHED_REMOVE), node);
 }
 
 bool
@@ -367,9 +364,8 @@ observe_members(
 	if (!read_pacemaker(&pacemaker, why))
 		return false;
 	remote_list(corosync, &listed);
-	add_listed(&listed.self, &pacemaker, facts);
-	for (unsigned i = 0; i < listed.n; i++)
-		add_listed(&listed.others[i], &pacemaker, facts);
+	EACH_REMOTE (node, &listed)
+		add_listed(node, &pacemaker, facts);
 	read_controller(&known);
 	for (unsigned i = 0; i < known.n; i++)
 		if (known.nodes[i].id != 0)
@@ -476,18 +472,13 @@ observe_databases(const struct cib *cib, struct nodes_facts *facts)
 	facts->has_power_fencing = cib->nstonith > 1;
 	for (unsigned i = 0; i < cib->ndatabases; i++) {
 		struct nodes_database *database = &facts->databases[i];
-		struct selection selection;
 		struct why why;
-		bool is_known =
-		    selection_open(cib->databases[i].name, &selection, &why);
 
 		database->resource = cib->databases[i];
 		database->has_certificate =
 		    tls_files_exist(cib->databases[i].name);
-		nodes_status_read(
-		    is_known ? selection.database : NULL, facts, database);
-		if (is_known)
-			selection_close(&selection);
+		nodes_status_read(selection_peek(cib->databases[i].name, &why),
+		    facts, database);
 	}
 }
 
@@ -593,21 +584,11 @@ observe_pcsd(bool with_node, struct nodes_facts *facts)
 static uint32_t
 measure_mb(const char *datadir)
 {
-	static struct run tool;
-	char base[CIB_PATH_MAX + 8];
-	const char *const argv[] = { "du", "-sm", "--", base, NULL };
-	const char *sum;
-	struct why why;
+	g_autofree char *base = g_strconcat(datadir, "/base", NULL);
+	int64_t kb =
+	    tool_measure_kb(base, 0, 0, moment_after(moment_now(), TOOL_MS));
 
-	snprintf(base, sizeof(base), "%s/base", datadir);
-	/* du fails if a file vanishes meanwhile, but still prints the sum. */
-	(void)tool_run(argv, &tool, &why);
-	sum = strrchr(tool.output, '\t');
-	if (sum == NULL)
-		return 0;
-	while (sum > tool.output && sum[-1] != '\n')
-		sum--;
-	return (uint32_t)strtoul(sum, NULL, 10);
+	return (uint32_t)((kb + 1023) / 1024);
 }
 
 static void

@@ -7,9 +7,6 @@
 
 #include "cli/nodes/decide_nodes.h"
 #include "cli/setup/await_database.h"
-#include "protocol/files.h"
-
-struct summary;
 
 /*
  * The nodes_status_*() functions extract the facts about a joining or leaving
@@ -46,20 +43,10 @@ struct nodes_goal {
 void nodes_status_awaited(const void *context,
     const struct status_database *status, struct awaited_state *ret_state);
 
-/* This file names the node of an unfinished gaussha remove or replace.  It
- * remains after a replacement that has not added the new node, so that the same
- * command can do that later. */
-#define NODES_NOTE_DIRECTORY "/var/lib/gaussha"
-#define NODES_NOTE           STATE_FILE_REMOVAL
-
-typedef void nodes_summariser(const struct nodes_facts *facts,
-    const struct nodes_plan *plan, struct summary *summary);
-
 struct nodes_request {
 	struct cluster_node node; /* with the addresses that were typed */
 	const char *gateway;      /* "" for the gateway of the default route */
 	bool joins, is_replacement;
-	nodes_summariser *summarise; /* describes the change to the user */
 };
 
 /* Returns false and sets *why if this node has no running cluster, or a new
@@ -69,7 +56,7 @@ bool nodes_observe(const struct nodes_request *request,
     struct nodes_facts *ret_facts, struct why *why);
 
 /*
- * Returns true if pcs, Pacemaker or the file NODES_NOTE remembers the node.
+ * Returns true if pcs, Pacemaker or UNFINISHED_REMOVE remembers the node.
  * This distinguishes a removed node from a mistyped name.
  */
 bool nodes_observe_was_listed(const char *node);

@@ -3,18 +3,19 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <inttypes.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/random.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "cli/cluster/corosync_settings.h"
 #include "cli/remote/remote.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
@@ -44,16 +45,6 @@ enum lock_state {
 	IS_FREE,
 	IS_WANTED, /* a command is still asking the other nodes */
 	IS_HELD,
-};
-
-struct lock_holder {
-	int64_t state;
-	/*
-	 * The lock holder's process id, start time and command. They are zero
-	 * or empty if unknown.
-	 */
-	int64_t pid, since_s;
-	const char *command;
 };
 
 /*
@@ -103,28 +94,20 @@ find_here(void)
 	return holder;
 }
 
-static const struct json_row holder_rows[] = {
-	JSON_VALUE_ROW(lock_holder, state),
-	JSON_VALUE_ROW(lock_holder, pid),
-	JSON_VALUE_ROW(lock_holder, since_s),
-	JSON_VALUE_ROW(lock_holder, command),
-};
-static const struct json_table holder_table =
-    JSON_TABLE(lock_holder, holder_rows);
-
 static bool
 serve(const void *arguments, struct json *data, struct why *why)
 {
 	const struct lock_holder holder = find_here();
 
 	(void)arguments, (void)why;
-	envelope_add_members(data, &holder_table, &holder);
+	envelope_add_members(data, &lock_holder_table, &holder);
 	return true;
 }
 
-const struct envelope_command cluster_lock_command = {
-	.name = "lock", .timeout_s = 8, .data = &holder_table, .serve = serve
-};
+const struct envelope_command cluster_lock_command = { .name = "lock",
+	.timeout_s = 8,
+	.data = &lock_holder_table,
+	.serve = serve };
 
 static bool
 is_emergency(void)
@@ -162,12 +145,8 @@ cluster_lock_is_taken(void)
 static void
 describe(const struct lock_holder *holder, const char *node, struct why *why)
 {
-	time_t since = (time_t)holder->since_s;
-	char when[32] = "";
-	struct tm parts;
+	g_autofree char *when = output_local_time(holder->since_s);
 
-	if (localtime_r(&since, &parts) != NULL)
-		(void)strftime(when, sizeof(when), "%F %T", &parts);
 	if (holder->command[0] == '\0' && node == NULL)
 		why_set(why, "another gaussha command runs on this node");
 	else if (holder->command[0] == '\0')
@@ -191,11 +170,9 @@ ask_others(struct why *why)
 {
 	enum lock_state highest = IS_FREE;
 	static struct remote_nodes nodes;
-	static struct settings corosync;
 
-	if (!settings_read(&corosync))
+	if (!remote_read(&nodes))
 		return IS_FREE;
-	remote_list(&corosync, &nodes);
 	for (unsigned i = 0; i < nodes.n; i++)
 		remote_send(&nodes.others[i], &cluster_lock_command, NULL);
 	for (unsigned i = 0; i < nodes.n; i++) {
@@ -262,13 +239,8 @@ contend(const char *command, enum cluster_lock_scope scope, struct why *why)
 
 	while ((rival = try_once(command, scope, why)) == IS_WANTED &&
 	       scope != LOCK_EMERGENCY &&
-	       moment_left_ms(until, moment_now()) > 0) {
-		unsigned chance;
-
-		if (getrandom(&chance, sizeof(chance), GRND_NONBLOCK) < 0)
-			chance = (unsigned)(moment_now().ms + getpid());
-		(void)poll(NULL, 0, (int)(chance % PAUSE_MS));
-	}
+	       moment_left_ms(until, moment_now()) > 0)
+		(void)poll(NULL, 0, g_random_int_range(0, PAUSE_MS));
 	return rival == IS_FREE;
 }
 

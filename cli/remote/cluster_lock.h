@@ -13,7 +13,6 @@
 
 #include <stdbool.h>
 
-struct envelope_command;
 struct why;
 
 enum cluster_lock_scope {
@@ -44,11 +43,5 @@ bool cluster_lock_is_taken(void);
 /* Returns true if another command has started this process.  Call it before
  * cluster_lock_take(). */
 bool cluster_lock_is_inherited(void);
-
-/*
- * The remote command with which cluster_lock_take() queries another node's
- * lock.
- */
-extern const struct envelope_command cluster_lock_command;
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/remote/envelope.h"
 
+#include <glib.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define REPLY_BEGIN "{\"data\":"
@@ -13,32 +13,14 @@ static const char *const results[] = {
 	[ENVELOPE_UNKNOWN] = "unknown",
 };
 
-static size_t
-count_question_marks(const char *text)
+static void
+add_bytes(struct json *json, const char *key, json_bytes bytes)
 {
-	size_t n = 0;
+	g_autofree char *escaped = g_uri_escape_string(
+	    bytes, "\n !\"#$&'()*+,/:;<=>?@[\\]^`{|}", FALSE);
 
-	for (; *text != '\0'; text++)
-		n += *text == '?';
-	return n;
+	json_text(json, key, escaped);
 }
-
-/*
- * Adds a string to the JSON. Returns false if it is not valid UTF-8, in which
- * case the invalid bytes become "?".
- */
-static bool
-add_text(struct json *json, const char *key, const char *text)
-{
-	size_t at = json->n;
-
-	json_text(json, key, text);
-	return count_question_marks(json->text + at) ==
-	       count_question_marks(text);
-}
-
-static bool add_rows(
-    struct json *json, const struct json_table *table, const void *structure);
 
 static bool
 add_object(struct json *json, const char *key, const struct json_table *table,
@@ -47,7 +29,8 @@ add_object(struct json *json, const char *key, const struct json_table *table,
 	bool is_exact;
 
 	json_open(json, key, '{');
-	is_exact = table == NULL || add_rows(json, table, structure);
+	is_exact =
+	    table == NULL || envelope_add_members(json, table, structure);
 	json_close(json, '}');
 	return is_exact;
 }
@@ -65,9 +48,9 @@ add_list(struct json *json, const struct json_row *row, const void *link)
 	json_open(json, row->key, '[');
 	for (memcpy(&element, link, sizeof(element)); element != NULL;
 	     memcpy(&element, element, sizeof(const void *)))
-		is_exact &= is_plain
-				? add_rows(json, row->table, element)
-				: add_object(json, NULL, row->table, element);
+		is_exact &=
+		    is_plain ? envelope_add_members(json, row->table, element)
+			     : add_object(json, NULL, row->table, element);
 	json_close(json, ']');
 	return is_exact;
 }
@@ -85,7 +68,11 @@ add_row(struct json *json, const struct json_row *row, const void *member)
 		json_number(json, row->key, *(const int64_t *)member);
 		break;
 	case JSON_ROW_TEXT:
-		return add_text(json, row->key, *text == NULL ? "" : *text);
+		json_text(json, row->key, *text == NULL ? "" : *text);
+		return *text == NULL || g_utf8_validate(*text, -1, NULL);
+	case JSON_ROW_BYTES:
+		add_bytes(json, row->key, *text == NULL ? "" : *text);
+		break;
 	case JSON_ROW_OBJECT:
 		return add_object(json, row->key, row->table, member);
 	case JSON_ROW_LIST:
@@ -97,8 +84,8 @@ add_row(struct json *json, const struct json_row *row, const void *member)
 }
 
 /* The recursion is only as deep as the tables are nested. */
-static bool
-add_rows(
+bool
+envelope_add_members(
     struct json *json, const struct json_table *table, const void *structure)
 {
 	bool is_exact = true;
@@ -107,13 +94,6 @@ add_rows(
 		is_exact &= add_row(json, &table->rows[i],
 		    (const char *)structure + table->rows[i].offset);
 	return is_exact;
-}
-
-void
-envelope_add_members(
-    struct json *json, const struct json_table *table, const void *structure)
-{
-	(void)add_rows(json, table, structure);
 }
 
 bool
@@ -176,22 +156,15 @@ struct envelope_members {
 	max_align_t body[];
 };
 
-static const struct json_row frame_rows[] = {
-	JSON_VALUE_ROW(envelope_members, command),
-	JSON_VALUE_ROW(envelope_members, result),
-	JSON_VALUE_ROW(envelope_members, reason),
-	JSON_VALUE_ROW(envelope_members, language),
-};
-
 static bool
 parse_envelope(const char *text, const char *body_key,
     const struct json_table *body, struct envelope *envelope, struct why *why)
 {
 	const struct json_row rows[] = {
-		frame_rows[0],
-		frame_rows[1],
-		frame_rows[2],
-		frame_rows[3],
+		JSON_VALUE_ROW(envelope_members, command),
+		JSON_VALUE_ROW(envelope_members, result),
+		JSON_VALUE_ROW(envelope_members, reason),
+		JSON_VALUE_ROW(envelope_members, language),
 		{ body_key, JSON_ROW_OBJECT,
 		    offsetof(struct envelope_members, body), body },
 	};
@@ -202,9 +175,7 @@ parse_envelope(const char *text, const char *body_key,
 		table.nrows--;
 	else
 		table.size += body->size;
-	envelope->members = members = malloc(table.size);
-	if (members == NULL)
-		return why_fail(why, "out of memory");
+	envelope->members = members = g_malloc(table.size);
 	envelope->storage = json_table_parse(text, &table, members, why);
 	if (envelope->storage == NULL)
 		return false;
@@ -217,7 +188,7 @@ parse_envelope(const char *text, const char *body_key,
 	 * a failure.
 	 */
 	envelope->result = ENVELOPE_FAILED;
-	for (unsigned i = 0; i < sizeof(results) / sizeof(results[0]); i++)
+	for (unsigned i = 0; i < G_N_ELEMENTS(results); i++)
 		if (strcmp(members->result, results[i]) == 0)
 			envelope->result = (enum envelope_result)i;
 	return true;
@@ -235,9 +206,8 @@ bool
 envelope_parse_reply(const char *output, const struct json_table *table,
     struct envelope *envelope, struct why *why)
 {
+	g_autofree char *line = NULL;
 	const char *last = NULL;
-	char *line;
-	bool ok;
 
 	envelope_close(envelope);
 	for (const char *at = output; (at = strstr(at, REPLY_BEGIN)) != NULL;
@@ -247,20 +217,17 @@ envelope_parse_reply(const char *output, const struct json_table *table,
 	if (last == NULL)
 		return why_fail(why, "its gaussha has sent no reply: %.*s",
 		    (int)strcspn(output, "\n"), output);
-	line = strndup(last, strcspn(last, "\n"));
-	if (line == NULL)
-		return why_fail(why, "out of memory");
-	ok = parse_envelope(line, "data", table, envelope, why);
-	free(line);
-	if (!ok)
-		why_prefix(why, "its reply is invalid");
-	return ok;
+	line = g_strndup(last, strcspn(last, "\n"));
+	if (parse_envelope(line, "data", table, envelope, why))
+		return true;
+	why_prefix(why, "its reply is invalid");
+	return false;
 }
 
 void
 envelope_close(struct envelope *envelope)
 {
 	json_table_free(envelope->storage);
-	free(envelope->members);
+	g_free(envelope->members);
 	*envelope = (struct envelope){ 0 };
 }

@@ -60,9 +60,9 @@ struct envelope {
 
 /*
  * Adds those members of the structure to the JSON that have a row in the table.
- * A NULL string becomes "".
+ * A NULL string becomes "". Returns false if a text is not UTF-8.
  */
-void envelope_add_members(
+bool envelope_add_members(
     struct json *json, const struct json_table *table, const void *structure);
 
 /* Returns false if the request does not fit, or a text is not UTF-8. */

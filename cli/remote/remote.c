@@ -2,11 +2,11 @@
 #include "cli/remote/remote.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/random.h>
 #include <sys/utsname.h>
 #include <unistd.h>
 
@@ -45,11 +45,9 @@ is_host(const char *name, const char *host)
 static void
 read_node(const struct settings *corosync, unsigned i, struct remote_node *node)
 {
-	const char *name = settings_of_node(corosync, i, "name");
+	const char *name = settings_node_name(corosync, i);
 	const char *id = settings_of_node(corosync, i, "nodeid");
 
-	if (name == NULL)
-		name = settings_of_node(corosync, i, "ring0_addr");
 	node->id = id == NULL ? 0 : (uint32_t)strtoul(id, NULL, 10);
 	if (name != NULL && wire_is_name(name))
 		TEXT_COPY(node->name, name);
@@ -95,6 +93,16 @@ remote_list_offline(
 	list_nodes(corosync, 0, ret_nodes);
 }
 
+bool
+remote_read(struct remote_nodes *ret_nodes)
+{
+	static struct settings corosync;
+	bool is_read = settings_read(&corosync);
+
+	remote_list(&corosync, ret_nodes);
+	return is_read;
+}
+
 struct remote_node *
 remote_find(struct remote_nodes *nodes, const char *name)
 {
@@ -114,8 +122,7 @@ send_call(struct remote_node *node)
 {
 	static struct remote_call call;
 
-	if (getrandom(&call.id, sizeof(call.id), 0) < 0)
-		call.id += (uint32_t)getpid();
+	call.id = g_random_int();
 	call.node = node->id;
 	call.command = node->command;
 	if (!part_transfer_open(&node->transfer, call.id, node->id, &node->why))
@@ -216,15 +223,13 @@ remote_send(struct remote_node *node, const struct envelope_command *command,
 
 	if (fits && language_wanted() != NULL)
 		envelope_add_language(text, sizeof(text), language_wanted());
-	free(node->request);
-	node->request = strdup(text);
+	g_free(node->request);
+	node->request = g_strdup(text);
 	node->sent = command;
 	node->data = NULL;
 	node->state = REMOTE_NOT_SENT;
 	if (!fits)
 		why_set(&node->why, "the request is too long, or is not UTF-8");
-	else if (node->request == NULL)
-		why_set(&node->why, "out of memory");
 	else
 		remote_start(node, REMOTE_COMMAND_ENVELOPE + command->timeout_s,
 		    node->request);
@@ -256,4 +261,14 @@ remote_ask(struct remote_node *node, const struct envelope_command *command,
 {
 	remote_send(node, command, arguments);
 	return remote_receive(node);
+}
+
+void
+remote_ask_all(struct remote_nodes *nodes,
+    const struct envelope_command *command, const void *arguments)
+{
+	EACH_REMOTE (node, nodes)
+		remote_send(node, command, arguments);
+	EACH_REMOTE (node, nodes)
+		node->has_succeeded = remote_receive(node);
 }

@@ -28,8 +28,9 @@ struct remote_node {
 	enum remote_state state;
 	/* The reason for a failure; its text refers to the node as "it". */
 	struct why why;
-	int exit_status; /* valid in the state REMOTE_DONE */
-	char *output;    /* stdout and stderr, in the state REMOTE_DONE */
+	bool has_succeeded; /* set by remote_ask_all() */
+	int exit_status;    /* valid in the state REMOTE_DONE */
+	char *output;       /* stdout and stderr, in the state REMOTE_DONE */
 	/*
 	 * The parsed member "data" of the node's JSON reply; NULL if there is
 	 * none.
@@ -61,6 +62,16 @@ void remote_list(
 void remote_list_offline(
     const struct settings *corosync, struct remote_nodes *ret_nodes);
 
+/* Reads corosync.conf, and calls remote_list(). Returns false if the file
+ * cannot be read. */
+bool remote_read(struct remote_nodes *ret_nodes);
+
+/* Runs the following statement for this node, and then for each other one. */
+#define EACH_REMOTE(node, nodes)                                               \
+	for (__typeof__((nodes)->self) *node = &(nodes)->self;                 \
+	     node != (nodes)->others + (nodes)->n;                             \
+	     node = node == &(nodes)->self ? (nodes)->others : node + 1)
+
 /* Returns the node of this name, which may be this one, or NULL. */
 struct remote_node *remote_find(struct remote_nodes *nodes, const char *name);
 
@@ -82,6 +93,10 @@ bool remote_receive(struct remote_node *node);
 
 /* Calls remote_send() and remote_receive(). */
 bool remote_ask(struct remote_node *node,
+    const struct envelope_command *command, const void *arguments);
+
+/* Runs the command on all nodes in parallel. */
+void remote_ask_all(struct remote_nodes *nodes,
     const struct envelope_command *command, const void *arguments);
 
 /*

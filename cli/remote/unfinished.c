@@ -2,16 +2,20 @@
 #include "cli/remote/unfinished.h"
 
 #include <errno.h>
+#include <glib.h>
 #include <inttypes.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "cli/cluster/cib.h"
+#include "cli/files.h"
 #include "cli/remote/remote.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/terminal/finding_pages.h"
 #include "cli/terminal/output.h"
 #include "cli/tool.h"
+#include "gauss/files/small_file.h"
 #include "lib/own_files.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
@@ -25,9 +29,9 @@
  * prefix is not "gaussha-", because the keepers hold all properties with that
  * prefix in memory.
  */
-#define NAME      PROPERTY_PREFIX_UNFINISHED "%s"
-#define NAME_SIZE 48
-#define TEXT_MAX  (UNFINISHED_LINE_MAX + 112)
+#define NAME PROPERTY_PREFIX_UNFINISHED "%s"
+
+#define TEXT_MAX (UNFINISHED_LINE_MAX + 112)
 /*
  * Timeout for reading or writing the cluster property that records an
  * unfinished command. It is short, because an emergency command must not wait
@@ -38,9 +42,8 @@
  * The record of an interrupted command that the cluster completes by itself
  * (goes_on) is ignored after this time, when the cluster has long finished.
  */
-#define GOES_ON_S 3600
-#define PINS_MAX  2
-#define WORDS_MAX 32
+#define GOES_ON_S   3600
+#define PAYLOAD_MAX 4096
 
 /*
  * The commands in one row finish or undo each other, so they share one record
@@ -53,7 +56,7 @@ static const char *const groups[][3] = { { "prepare" },
 	{ "tolerate" }, { "region" }, { "promote" }, { "survive" },
 	{ "restore" }, { "copy" }, { "other" } };
 
-#define NGROUPS (sizeof(groups) / sizeof(groups[0]))
+#define NGROUPS G_N_ELEMENTS(groups)
 
 static unsigned
 group_of(const char *command)
@@ -137,14 +140,11 @@ void
 unfinished_describe(
     const struct unfinished *mark, struct why *ret_what, struct why *ret_remedy)
 {
-	time_t since = (time_t)mark->since_s;
+	g_autofree char *when = output_local_time(mark->since_s);
 	const char *gap = strstr(mark->line, "...");
 	size_t n = strnlen(mark->line, SHOWN_MAX);
-	char when[32] = "", line[UNFINISHED_LINE_MAX];
-	struct tm parts;
+	char line[UNFINISHED_LINE_MAX];
 
-	if (localtime_r(&since, &parts) != NULL)
-		(void)strftime(when, sizeof(when), "%F %T", &parts);
 	if (gap != NULL && gap < mark->line + n)
 		n = (size_t)(gap - mark->line);
 	snprintf(line, sizeof(line), "%.*s%s", (int)n, mark->line,
@@ -169,43 +169,28 @@ unfinished_describe(
 
 enum place { IN_CLUSTER, ON_NODE, PLACES };
 
-struct marks {
-	char text[PLACES][NGROUPS][TEXT_MAX];
-};
+/* The marks as of the last read_marks(). */
+static char marks[PLACES][NGROUPS][TEXT_MAX];
 
 static void
-read_file(unsigned group, char ret_text[TEXT_MAX])
-{
-	char path[sizeof(OWN_DIRECTORY_STATE) + NAME_SIZE];
-	FILE *file;
-
-	snprintf(
-	    path, sizeof(path), OWN_DIRECTORY_STATE "/" NAME, groups[group][0]);
-	file = fopen(path, "re");
-	if (file == NULL)
-		return;
-	ret_text[fread(ret_text, 1, TEXT_MAX - 1, file)] = '\0';
-	(void)fclose(file);
-}
-
-static void
-read_marks(struct marks *ret_marks)
+read_marks(void)
 {
 	struct cib_answer answer;
 	const struct xpath_element *document = NULL;
 	struct why why;
 
-	memset(ret_marks, 0, sizeof(*ret_marks));
+	memset(marks, 0, sizeof(marks));
 	if (cib_query("crm_config", moment_after(moment_now(), PACEMAKER_MS),
 		&answer, &why))
 		document = xpath_read(answer.text, answer.size, &why);
 	for (unsigned g = 0; g < NGROUPS; g++) {
-		char name[NAME_SIZE];
+		g_autofree char *name = g_strdup_printf(NAME, groups[g][0]);
 
-		snprintf(name, sizeof(name), NAME, groups[g][0]);
-		TEXT_COPY(ret_marks->text[IN_CLUSTER][g],
+		TEXT_COPY(marks[IN_CLUSTER][g],
 		    xpath_pair(document, "cluster_property_set", name, ""));
-		read_file(g, ret_marks->text[ON_NODE][g]);
+		if (small_file_read_head(OWN_DIRECTORY_STATE, name,
+			marks[ON_NODE][g], TEXT_MAX) < 0)
+			marks[ON_NODE][g][0] = '\0';
 	}
 	(void)xpath_close(document);
 }
@@ -226,18 +211,18 @@ store_property(const char *name, const char *text, struct why *why)
 static bool
 store(enum place place, unsigned group, const char *text, struct why *why)
 {
-	char name[NAME_SIZE], path[sizeof(OWN_DIRECTORY_STATE) + NAME_SIZE + 8];
+	g_autofree char *name = g_strdup_printf(NAME, groups[group][0]);
+	g_autofree char *path =
+	    g_strdup_printf(OWN_DIRECTORY_STATE "/%s", name);
+	g_autofree char *spare = g_strconcat(path, ".new", NULL);
 
-	snprintf(name, sizeof(name), NAME, groups[group][0]);
 	if (place == IN_CLUSTER)
 		return store_property(name, text, why);
 	if (text[0] != '\0')
 		return access(OWN_DIRECTORY_STATE, F_OK) == 0 &&
 		       own_file_replace(
 			   OWN_DIRECTORY_STATE, name, text, strlen(text)) == 0;
-	snprintf(path, sizeof(path), OWN_DIRECTORY_STATE "/%s.new", name);
-	(void)unlink(path);
-	path[strlen(path) - strlen(".new")] = '\0';
+	(void)unlink(spare);
 	return unlink(path) == 0 || errno == ENOENT ||
 	       why_fail(why, "cannot delete %s: %s", path, strerror(errno));
 }
@@ -250,12 +235,7 @@ static struct {
 	 */
 	char line[UNFINISHED_LINE_MAX];
 	unsigned group;
-	int argc;
-	char *const *argv;
-	unsigned npins;
-	struct {
-		const char *typed, *meant;
-	} pins[PINS_MAX];
+	char **argv;
 	char text[TEXT_MAX]; /* the mark; "" before the first change */
 	char former[PLACES][TEXT_MAX];
 	bool is_stored[PLACES];
@@ -266,11 +246,7 @@ static struct remote_nodes nodes;
 static void
 list_nodes(void)
 {
-	static struct settings corosync;
-
-	if (settings_read(&corosync))
-		remote_list(&corosync, &nodes);
-	if (nodes.self.name[0] == '\0')
+	if (!remote_read(&nodes))
 		(void)gethostname(nodes.self.name, sizeof(nodes.self.name) - 1);
 }
 
@@ -279,48 +255,34 @@ unfinished_init(int argc, char *const argv[])
 {
 	unfinished_write_line(argc, argv, own.line);
 	own.group = group_of(argc > 1 ? argv[1] : "");
-	own.argc = argc;
-	own.argv = argv;
-}
-
-static void
-pin_word(const char *word, char ret_word[UNFINISHED_LINE_MAX])
-{
-	const char *equals = word[0] == '-' ? strchr(word, '=') : NULL;
-	const char *value = equals != NULL ? equals + 1 : word;
-	const int noption = (int)(value - word);
-
-	for (unsigned i = 0; i < own.npins; i++)
-		if (strcmp(value, own.pins[i].typed) == 0)
-			value = own.pins[i].meant;
-	snprintf(ret_word, UNFINISHED_LINE_MAX, "%.*s%s", noption, word, value);
+	own.argv = g_strdupv((char **)argv);
 }
 
 void
 unfinished_pin(const char *typed, const char *meant)
 {
-	static char words[WORDS_MAX][UNFINISHED_LINE_MAX];
-	char *argv[WORDS_MAX];
-
-	if (own.argc == 0 || own.argc > WORDS_MAX || own.npins == PINS_MAX)
+	if (own.argv == NULL)
 		return;
-	own.pins[own.npins].typed = typed;
-	own.pins[own.npins++].meant = meant;
-	for (int i = 0; i < own.argc; i++) {
-		pin_word(own.argv[i], words[i]);
-		argv[i] = words[i];
+	for (char **at = own.argv; *at != NULL; at++) {
+		char *word = *at;
+		const char *equals = word[0] == '-' ? strchr(word, '=') : NULL;
+		const char *value = equals != NULL ? equals + 1 : word;
+
+		if (strcmp(value, typed) != 0)
+			continue;
+		*at =
+		    g_strdup_printf("%.*s%s", (int)(value - word), word, meant);
+		g_free(word);
 	}
-	unfinished_write_line(own.argc, argv, own.line);
+	unfinished_write_line((int)g_strv_length(own.argv), own.argv, own.line);
 }
 
 static void
 read_former(void)
 {
-	static struct marks marks;
-
-	read_marks(&marks);
+	read_marks();
 	for (unsigned place = 0; place < PLACES; place++)
-		strcpy(own.former[place], marks.text[place][own.group]);
+		strcpy(own.former[place], marks[place][own.group]);
 }
 
 /* Returns when the command of this mark was begun, or 0. */
@@ -396,36 +358,23 @@ unfinished_note(enum unfinished_event event)
 
 /* Finding the unfinished commands of other processes. */
 
-struct unfinished_process {
-	int64_t pid;
-};
-
-static const struct json_row process_rows[] = {
-	JSON_VALUE_ROW(unfinished_process, pid),
-};
-static const struct json_table process_table =
-    JSON_TABLE(unfinished_process, process_rows);
-
 static bool
 serve(const void *arguments, struct json *data, struct why *why)
 {
 	int64_t pid = ((const struct unfinished_process *)arguments)->pid;
-	char path[48], name[16] = "";
-	FILE *file;
+	g_autofree char *path = g_strdup_printf("/proc/%" PRId64 "/comm", pid);
+	g_autofree char *name = NULL;
 
 	(void)data;
-	snprintf(path, sizeof(path), "/proc/%" PRId64 "/comm", pid);
-	file = pid == getpid() ? NULL : fopen(path, "re");
-	if (file != NULL) {
-		name[fread(name, 1, sizeof(name) - 1, file)] = '\0';
-		(void)fclose(file);
-	}
-	return strcmp(name, "gaussha\n") == 0 || why_fail(why, "it has ended");
+	if (pid != getpid())
+		(void)g_file_get_contents(path, &name, NULL, NULL);
+	return g_strcmp0(name, "gaussha\n") == 0 ||
+	       why_fail(why, "it has ended");
 }
 
 const struct envelope_command unfinished_command = { .name = "runs",
 	.timeout_s = 5,
-	.arguments = &process_table,
+	.arguments = &unfinished_process_table,
 	.serve = serve };
 
 /*
@@ -450,15 +399,13 @@ still_runs(const struct unfinished *mark, enum place place)
 void
 unfinished_check(struct findings *findings)
 {
-	static struct marks marks;
-
-	read_marks(&marks);
+	read_marks();
 	for (unsigned i = 0; i < PLACES * NGROUPS; i++) {
 		enum place place = (enum place)(i / NGROUPS);
 		struct why what, remedy;
 		struct unfinished mark;
 
-		if (!unfinished_parse(marks.text[place][i % NGROUPS], &mark) ||
+		if (!unfinished_parse(marks[place][i % NGROUPS], &mark) ||
 		    (mark.goes_on && time(NULL) - mark.since_s > GOES_ON_S) ||
 		    still_runs(&mark, place))
 			continue;
@@ -488,31 +435,25 @@ unfinished_print(FILE *out)
 bool
 unfinished_has(const char *command)
 {
-	static struct marks marks;
-
-	read_marks(&marks);
-	return marks.text[IN_CLUSTER][group_of(command)][0] != '\0' ||
-	       marks.text[ON_NODE][group_of(command)][0] != '\0';
+	read_marks();
+	return marks[IN_CLUSTER][group_of(command)][0] != '\0' ||
+	       marks[ON_NODE][group_of(command)][0] != '\0';
 }
 
 int64_t
 unfinished_since(const char *command)
 {
-	static struct marks marks;
-
-	read_marks(&marks);
-	return begin_of(marks.text[IN_CLUSTER][group_of(command)]);
+	read_marks();
+	return begin_of(marks[IN_CLUSTER][group_of(command)]);
 }
 
 const char *
 unfinished_node_of(const char *command, const char *text)
 {
-	static struct marks marks;
 	static struct unfinished mark;
 
-	read_marks(&marks);
-	return unfinished_parse(
-		   marks.text[IN_CLUSTER][group_of(command)], &mark) &&
+	read_marks();
+	return unfinished_parse(marks[IN_CLUSTER][group_of(command)], &mark) &&
 		       strstr(mark.line, text) != NULL
 		   ? mark.node
 		   : "";
@@ -521,17 +462,40 @@ unfinished_node_of(const char *command, const char *text)
 bool
 unfinished_forget(struct why *why)
 {
-	static struct marks marks;
-
-	read_marks(&marks);
+	read_marks();
 	for (unsigned i = 0; i < PLACES * NGROUPS; i++) {
 		enum place place = (enum place)(i / NGROUPS);
 		struct unfinished mark;
 
-		if (unfinished_parse(marks.text[place][i % NGROUPS], &mark) &&
+		if (unfinished_parse(marks[place][i % NGROUPS], &mark) &&
 		    !still_runs(&mark, place) &&
 		    !store(place, i % NGROUPS, "", why))
 			return false;
 	}
 	return true;
+}
+
+const char *
+unfinished_read_payload(const char *path)
+{
+	g_autofree char *directory = g_path_get_dirname(path);
+	static char text[PAYLOAD_MAX];
+
+	return small_file_read(
+		   directory, file_base_name(path), text, sizeof(text)) < 0
+		   ? ""
+		   : text;
+}
+
+bool
+unfinished_store_payload(const char *path, const char *text, struct why *why)
+{
+	g_autofree char *directory = g_path_get_dirname(path);
+	int error = text[0] == '\0'
+			? small_file_remove(directory, file_base_name(path))
+			: small_file_write(directory, file_base_name(path),
+			      text, strlen(text));
+
+	return error == 0 || why_fail(why, "%s cannot be written: %s", path,
+				 strerror(-error));
 }

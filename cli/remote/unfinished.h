@@ -14,11 +14,13 @@
 #ifndef CLI_REMOTE_UNFINISHED_H
 #define CLI_REMOTE_UNFINISHED_H
 
+#include "lib/own_files.h"
+#include "protocol/files.h"
+
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 
-struct envelope_command;
 struct findings;
 struct why;
 
@@ -48,7 +50,7 @@ void unfinished_describe(const struct unfinished *mark, struct why *ret_what,
 void unfinished_init(int argc, char *const argv[]);
 
 /* Replaces an argument, or the value of an option, that would mean something
- * else later or on another node.  meant must stay valid. */
+ * else later or on another node. */
 void unfinished_pin(const char *typed, const char *meant);
 
 enum unfinished_event {
@@ -107,9 +109,22 @@ const char *unfinished_node_of(const char *command, const char *text);
 bool unfinished_forget(struct why *why);
 
 /*
- * The remote command that tells whether the process of a command that is marked
- * as unfinished still runs on this node.
+ * A payload is what a repeated command cannot observe. It stays on the node on
+ * which the command was typed, in one of these files.
  */
-extern const struct envelope_command unfinished_command;
+/* The lost nodes of gaussha survive, which Corosync may no longer list. */
+#define UNFINISHED_SURVIVE OWN_DIRECTORY_STATE "/" STATE_FILE_SURVIVAL
+/* The node of gaussha remove or replace. It remains after a replacement that
+ * has not added the new node, so that the same command can do that later. */
+#define UNFINISHED_REMOVE OWN_DIRECTORY_STATE "/" STATE_FILE_REMOVAL
+/* The servers that gaussha restart of a database has planned to restart. */
+#define UNFINISHED_RESTART OWN_DIRECTORY_RUN "/%s." RUN_SUFFIX_RESTART
+
+/* Returns "" if there is no payload. The next call overwrites the result. */
+const char *unfinished_read_payload(const char *path);
+
+/* An empty text removes the payload. */
+bool unfinished_store_payload(
+    const char *path, const char *text, struct why *why);
 
 #endif

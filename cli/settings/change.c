@@ -2,6 +2,7 @@
 #include "cli/settings/change.h"
 
 #include <ctype.h>
+#include <glib.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -94,9 +95,8 @@ is_option_valid(const char *type, const char *method, const char *option)
 		{ "krb_server_hostname=", "krb5" },
 	};
 
-	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++)
-		if (strncmp(option, options[i].prefix,
-			strlen(options[i].prefix)) == 0)
+	for (size_t i = 0; i < G_N_ELEMENTS(options); i++)
+		if (g_str_has_prefix(option, options[i].prefix))
 			return text_has_word(options[i].methods, method);
 	return strcmp(type, "hostssl") == 0 &&
 	       (strcmp(option, "clientcert=1") == 0 ||
@@ -248,59 +248,28 @@ change_operand(
 bool
 change_format(const struct change *change, char ret_text[CHANGE_TEXT_MAX])
 {
-	char operand[CHANGE_OPERAND_MAX], *out = ret_text;
+	g_autoptr(GString) text = g_string_new("");
+	char operand[CHANGE_OPERAND_MAX];
 
-	*out = '\0';
 	for (unsigned i = 0; i < change->n; i++) {
 		const struct change_item *item = &change->items[i];
+		g_autofree char *escaped = NULL;
 
 		change_operand(item, operand);
-		if ((size_t)(out - ret_text) + 3 * strlen(operand) + 32 >
-		    CHANGE_TEXT_MAX)
-			return false;
-		out += sprintf(out, "%s %08x %08x ", verbs[change->kind],
-		    item->previous,
-		    item->is_default ? TO_DEFAULT : item->position);
-		for (const unsigned char *at = (unsigned char *)operand;
-		     *at != '\0'; at++)
-			if (*at < ' ' || *at > '~' ||
-			    strchr("%;\"<>&\\", *at) != NULL)
-				out += sprintf(out, "%%%02X", *at);
-			else
-				*out++ = (char)*at;
-		out = stpcpy(out, ";");
+		escaped = g_uri_escape_string(
+		    operand, " !#$'()*+,/:=?@[]^`{|}", FALSE);
+		g_string_append_printf(text, "%s %08x %08x %s;",
+		    verbs[change->kind], item->previous,
+		    item->is_default ? TO_DEFAULT : item->position, escaped);
 	}
-	return true;
-}
-
-/*
- * Decodes one operand of a change's text. Returns the text after the operand's
- * semicolon, or NULL.
- */
-static const char *
-decode_operand(const char *text, char ret_operand[CHANGE_OPERAND_MAX])
-{
-	for (size_t n = 0; *text != '\0' && n < CHANGE_OPERAND_MAX; n++) {
-		ret_operand[n] = *text++;
-		if (ret_operand[n] == ';') {
-			ret_operand[n] = '\0';
-			return text;
-		}
-		if (ret_operand[n] != '%')
-			continue;
-		if (strspn(text, "0123456789ABCDEF") < 2)
-			break;
-		ret_operand[n] =
-		    (char)strtoul((char[]){ text[0], text[1], '\0' }, NULL, 16);
-		text += 2;
-	}
-	return NULL;
+	return g_strlcpy(ret_text, text->str, CHANGE_TEXT_MAX) <
+	       CHANGE_TEXT_MAX;
 }
 
 bool
 change_parse(const char *text, struct change *ret_change, struct why *why)
 {
-	char verb[8], operand[CHANGE_OPERAND_MAX];
+	char verb[8];
 	uint32_t previous, position;
 	int n;
 
@@ -309,14 +278,19 @@ change_parse(const char *text, struct change *ret_change, struct why *why)
 			   : text[0] == 'r' ? CHANGE_REMOVE
 					    : CHANGE_SET;
 	while (*text != '\0') {
+		const char *end = strchr(text, ';');
+		g_autofree char *operand = NULL;
+
 		why_set(why,
 		    "the change is damaged, or of a later release of GaussHA");
-		if (sscanf(text, "%7s %8x %8x %n", verb, &previous, &position,
+		if (end == NULL ||
+		    sscanf(text, "%7s %8x %8x %n", verb, &previous, &position,
 			&n) != 3 ||
 		    strcmp(verb, verbs[ret_change->kind]) != 0)
 			return false;
-		text = decode_operand(text + n, operand);
-		if (text == NULL || !change_add(ret_change, operand, why))
+		operand = g_uri_unescape_segment(text + n, end, NULL);
+		text = end + 1;
+		if (operand == NULL || !change_add(ret_change, operand, why))
 			return false;
 		ret_change->items[ret_change->n - 1].previous = previous;
 		ret_change->items[ret_change->n - 1].position = position;

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include "cli/cluster/cib.h"
@@ -93,10 +92,7 @@ change_queue_delete(const struct queued_change *change, struct why *why)
 struct change_batch
 change_queue_begin(const char *database)
 {
-	int fd = memfd_create("change.xml", MFD_CLOEXEC);
-
-	return (
-	    struct change_batch){ database, fd, dprintf(fd, "<nodes>") > 0 };
+	return (struct change_batch){ database, g_string_new("<nodes>"), true };
 }
 
 /* The instance_attributes get the id that crm_attribute and pcs would give
@@ -116,12 +112,11 @@ change_queue_add(
 	pacemaker_change_prefix(batch->database, name, prefix);
 	snprintf(serial, sizeof(serial), "%lld-%d", (long long)time(NULL),
 	    (int)getpid());
-	batch->ok &=
-	    dprintf(batch->fd,
-		"<node id=\"%u\"><instance_attributes id=\"nodes-%u\">"
-		"<nvpair id=\"%s%s\" name=\"%s-change-%s\" value=\"%s\"/>"
-		"</instance_attributes></node>",
-		node, node, prefix, serial, batch->database, serial, text) > 0;
+	g_string_append_printf(batch->xml,
+	    "<node id=\"%u\"><instance_attributes id=\"nodes-%u\">"
+	    "<nvpair id=\"%s%s\" name=\"%s-change-%s\" value=\"%s\"/>"
+	    "</instance_attributes></node>",
+	    node, node, prefix, serial, batch->database, serial, text);
 }
 
 bool
@@ -130,15 +125,16 @@ change_queue_commit(struct change_batch *batch, struct why *why)
 	static const char *const argv[] = { "cibadmin", "--modify", "--scope",
 		"nodes", "--xml-pipe", NULL };
 	static struct run tool;
-	bool ok = batch->ok && dprintf(batch->fd, "</nodes>\n") > 0 &&
-		  lseek(batch->fd, 0, SEEK_SET) == 0;
+	g_autoptr(GString) xml = g_string_append(batch->xml, "</nodes>\n");
+	bool ok;
 
 	tool = (struct run){ .argv = argv,
-		.input_fd = batch->fd,
+		.input_fd = batch->ok ? tool_make_input(xml->str, why) : -1,
 		.deadline = moment_after(moment_now(), TOOL_MS) };
-	why_set(why, "the change cannot be written for cibadmin");
-	ok = ok && run(&tool, why);
-	if (batch->fd >= 0)
-		close(batch->fd);
+	if (tool.input_fd < 0)
+		return why_fail(
+		    why, "the change cannot be written for cibadmin");
+	ok = run(&tool, why);
+	close(tool.input_fd);
 	return ok;
 }

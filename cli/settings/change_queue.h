@@ -11,6 +11,7 @@
 #ifndef CLI_SETTINGS_CHANGE_QUEUE_H
 #define CLI_SETTINGS_CHANGE_QUEUE_H
 
+#include <glib.h>
 #include <time.h>
 
 #include "cli/settings/change.h"
@@ -37,7 +38,7 @@ bool change_queue_delete(const struct queued_change *change, struct why *why);
 /* Queues a change for several nodes atomically. */
 struct change_batch {
 	const char *database;
-	int fd; /* descriptor of the XML that is passed to cibadmin */
+	GString *xml;
 	bool ok;
 };
 

@@ -12,15 +12,9 @@
 #include "cli/subcommand.h"
 #include "cli/terminal/output.h"
 #include "gauss/settings/setting_table.h"
+#include "lib/text.h"
 
 static struct rollout rollout;
-
-static int
-refuse_usage(const struct why *why)
-{
-	(void)output_failure(why);
-	return STATUS_USAGE;
-}
 
 static int
 roll_out(const char *name, const struct arguments *arguments)
@@ -80,7 +74,7 @@ command_set(const struct arguments *arguments)
 			? !change_add_default(
 			      change, arguments->operands[i], &why)
 			: !change_add(change, arguments->operands[i], &why))
-			return refuse_usage(&why);
+			return output_usage_error("%s", why.text);
 		if (!item->is_default &&
 		    !decide_setting_may_set(item->name, item->value, &why))
 			return output_failure(&why);
@@ -107,12 +101,8 @@ parse_rule(const struct arguments *arguments, struct change *ret_change,
 		return why_fail(why,
 		    "hba %s needs a rule, such as \"host all app 10.0.5.0/24 sha256\"",
 		    arguments->operand);
-	for (unsigned i = 1; i < arguments->noperands; i++) {
-		size_t n = strlen(rule);
-
-		snprintf(
-		    rule + n, sizeof(rule) - n, "%s ", arguments->operands[i]);
-	}
+	for (unsigned i = 1; i < arguments->noperands; i++)
+		TEXT_APPEND(rule, "%s ", arguments->operands[i]);
 	ret_change->kind = adds ? CHANGE_ADD : CHANGE_REMOVE;
 	return change_add(ret_change, rule, why);
 }
@@ -125,10 +115,9 @@ command_hba(const struct arguments *arguments)
 	if (strcmp(arguments->operand, "list") != 0)
 		return parse_rule(arguments, &rollout.change, &why)
 			   ? roll_out("hba", arguments)
-			   : refuse_usage(&why);
-	why_set(&why,
-	    "hba list changes nothing, and takes no rule, --apply or --yes");
+			   : output_usage_error("%s", why.text);
 	if (arguments->noperands > 1 || arguments->apply || arguments->yes)
-		return refuse_usage(&why);
+		return output_usage_error(
+		    "hba list changes nothing, and takes no rule, --apply or --yes");
 	return show(arguments, &rollout.change);
 }

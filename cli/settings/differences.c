@@ -10,7 +10,6 @@
 #include "cli/items.h"
 #include "cli/remote/remote.h"
 #include "cli/settings/change.h"
-#include "cli/settings/settings_part.h"
 #include "cli/settings/settings_reply.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
@@ -80,8 +79,7 @@ find_shared(const struct node_files *node, const char *name)
 {
 	const struct written_setting *found = NULL;
 
-	for (const struct written_setting *line = node->reply->written;
-	     line != NULL; line = line->next)
+	EACH_ELEMENT (line, node->reply->written)
 		if (line->is_shared && strcmp(line->name, name) == 0)
 			found = line;
 	return found;
@@ -147,8 +145,7 @@ compare_settings(struct comparison *comparison, unsigned node)
 {
 	const struct node_files *nodes = comparison->nodes;
 
-	for (const struct written_setting *line = nodes[node].reply->written;
-	     line != NULL; line = line->next) {
+	EACH_ELEMENT (line, nodes[node].reply->written) {
 		bool is_new = find_shared(&nodes[node], line->name) == line;
 
 		for (unsigned i = 0; is_new && i < node; i++)
@@ -158,12 +155,6 @@ compare_settings(struct comparison *comparison, unsigned node)
 	}
 }
 
-static const char *
-rules_of(const struct node_files *node)
-{
-	return node->reply->shared_rules;
-}
-
 /* Returns a bit for each node that has this rule in its pg_hba.conf. */
 static unsigned
 find_holders(const struct comparison *comparison, const char *rule)
@@ -171,7 +162,8 @@ find_holders(const struct comparison *comparison, const char *rule)
 	unsigned bits = 0;
 
 	for (unsigned i = 0; i < comparison->n; i++)
-		if (hba_edit_has_line(rules_of(&comparison->nodes[i]), rule))
+		if (hba_edit_has_line(
+			comparison->nodes[i].reply->shared_rules, rule))
 			bits |= 1u << i;
 	return bits;
 }
@@ -189,14 +181,15 @@ compare_rules(struct comparison *comparison, unsigned node)
 	unsigned all = (1u << comparison->n) - 1;
 	struct why text;
 
-	for (const char *at = rules_of(&nodes[node]);
+	for (const char *at = nodes[node].reply->shared_rules;
 	     hba_edit_next(&at, rule);) {
 		unsigned holders = find_holders(comparison, rule);
 		unsigned differing = node == 0 ? all & ~holders : holders;
 
 		if (differing == 0 || (holders & ((1u << node) - 1)) != 0 ||
 		    (node > 0 && comparison->nlines < LINES_MAX &&
-			hba_edit_find(rules_of(nodes), rule, found)))
+			hba_edit_find(
+			    nodes[0].reply->shared_rules, rule, found)))
 			continue;
 		comparison->differing |= differing;
 		list_nodes(nodes, differing, names);
@@ -218,8 +211,8 @@ static void
 compare_order(struct comparison *comparison, unsigned node)
 {
 	const struct node_files *nodes = comparison->nodes;
-	const char *primary = rules_of(nodes),
-		   *standby = rules_of(&nodes[node]);
+	const char *primary = nodes[0].reply->shared_rules,
+		   *standby = nodes[node].reply->shared_rules;
 	char wanted[HBA_EDIT_RULE_MAX], present[HBA_EDIT_RULE_MAX];
 	struct why text;
 
@@ -238,9 +231,9 @@ compare_order(struct comparison *comparison, unsigned node)
 	}
 }
 
-static unsigned
-compare(const struct node_files nodes[], unsigned n, bool has_settings,
-    const char *database, FILE *out)
+unsigned
+differences_print(const struct node_files nodes[], unsigned n,
+    bool has_settings, const char *database, FILE *out)
 {
 	struct comparison comparison = {
 		.nodes = nodes,
@@ -262,20 +255,6 @@ compare(const struct node_files nodes[], unsigned n, bool has_settings,
 		    "further differences, shown when these are gone: %u\n",
 		    comparison.nlines - LINES_MAX);
 	return comparison.differing;
-}
-
-unsigned
-differences_print(const struct node_files nodes[], unsigned n,
-    const char *database, FILE *out)
-{
-	return compare(nodes, n, true, database, out);
-}
-
-unsigned
-differences_print_rules(const struct node_files nodes[], unsigned n,
-    const char *database, FILE *out)
-{
-	return compare(nodes, n, false, database, out);
 }
 
 /*
@@ -312,13 +291,11 @@ static bool
 fetch_lists(const char *database, struct node_files nodes[], unsigned n)
 {
 	static struct remote_nodes cluster;
-	static struct settings corosync;
 	const struct settings_request request = { "list", database, "-", "" };
 	struct remote_node *asked[COMPARED_MAX];
 	bool ok = true;
 
-	(void)settings_read(&corosync);
-	remote_list(&corosync, &cluster);
+	(void)remote_read(&cluster);
 	for (unsigned i = 0; i < n; i++) {
 		asked[i] = remote_find(&cluster, nodes[i].name);
 		if (asked[i] == NULL)
@@ -328,7 +305,7 @@ fetch_lists(const char *database, struct node_files nodes[], unsigned n)
 		remote_send(asked[i], &settings_part_list, &request);
 	for (unsigned i = 0; i < n; i++) {
 		ok &= remote_receive(asked[i]);
-		nodes[i].reply = settings_reply_decode(asked[i]->data);
+		nodes[i].reply = asked[i]->data;
 	}
 	return ok;
 }
@@ -357,7 +334,7 @@ differences_find(
 	if (geteuid() == 0 && fetch_lists(name, nodes, n)) {
 		list_nodes(nodes,
 		    differences_print(
-			nodes, n, first->next != NULL ? name : "", out),
+			nodes, n, true, first->next != NULL ? name : "", out),
 		    result->nodes);
 	} else {
 		list_nodes(nodes, (1u << n) - 2, result->nodes);

@@ -25,16 +25,12 @@ struct node_files {
 };
 
 /*
- * Prints a line for each setting or pg_hba.conf rule in which a node differs
- * from nodes[0]. The suggested commands name the database unless it is "".
- * Returns a bit for each node that differs.
+ * Prints a line for each pg_hba.conf rule, and with has_settings for each
+ * setting, in which a node differs from nodes[0]. The suggested commands name
+ * the database unless it is "". Returns a bit for each node that differs.
  */
 unsigned differences_print(const struct node_files nodes[], unsigned n,
-    const char *database, FILE *out);
-
-/* Like differences_print(), but compares only pg_hba.conf. */
-unsigned differences_print_rules(const struct node_files nodes[], unsigned n,
-    const char *database, FILE *out);
+    bool has_settings, const char *database, FILE *out);
 
 /*
  * Returns the lines of differences_print() for this database, or "". They are

@@ -78,9 +78,7 @@ find_default(const struct settings_nodes *nodes, struct change_item *item,
 		    "no running server shows the default of %s: check its spelling, or set a value",
 		    item->name);
 	for (unsigned i = 0; i < nodes->n; i++)
-		for (const struct written_setting *line =
-			 nodes->all[i].reply->written;
-		     line != NULL; line = line->next)
+		EACH_ELEMENT (line, nodes->all[i].reply->written)
 			if (line->included[0] != '\0' &&
 			    strcmp(line->name, item->name) == 0)
 				return why_fail(why,

@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/settings/settings_nodes.h"
 
-#include <stdio.h>
-#include <stdlib.h>
+#include <glib.h>
 #include <string.h>
 
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/settings/change_queue.h"
-#include "cli/settings/settings_part.h"
+#include "cli/settings/settings_reply.h"
 #include "cli/terminal/progress.h"
+#include "lib/text.h"
 
 static void
 add_node(struct settings_nodes *nodes, struct remote_node *remote)
 {
 	struct settings_node *node = &nodes->all[nodes->n];
 
-	free(node->queue);
+	g_free(node->queue);
 	*node = (struct settings_node){ .remote = remote,
 		.reply = &settings_reply_none };
 	nodes->n += change_queue_node_name(remote->id, node->name);
@@ -27,29 +27,23 @@ settings_nodes_find(
     const char *database, struct settings_nodes *nodes, struct why *why)
 {
 	static struct remote_nodes cluster;
-	static struct settings corosync;
+	const struct status_database *status = selection_peek(database, why);
 	struct remote_node *primary;
-	struct selection selection;
 
-	if (!selection_open(database, &selection, why))
+	if (status == NULL)
 		return false;
-	(void)settings_read(&corosync);
-	remote_list(&corosync, &cluster);
-	strcpy(nodes->database, selection.name);
-	primary = remote_find(
-	    &cluster, status_lookup_primary_name(selection.database));
-	nodes->has_majority = selection.database->view.active;
+	(void)remote_read(&cluster);
+	TEXT_COPY(nodes->database, status->name);
+	primary = remote_find(&cluster, status_lookup_primary_name(status));
+	nodes->has_majority = status->view.active;
 	nodes->n = 0;
-	selection_close(&selection);
 	if (!change_queue_read(why))
 		return false;
 	if (primary != NULL)
 		add_node(nodes, primary);
-	if (primary != &cluster.self)
-		add_node(nodes, &cluster.self);
-	for (unsigned i = 0; i < cluster.n; i++)
-		if (primary != &cluster.others[i])
-			add_node(nodes, &cluster.others[i]);
+	EACH_REMOTE (node, &cluster)
+		if (node != primary)
+			add_node(nodes, node);
 	return true;
 }
 
@@ -59,7 +53,8 @@ receive_reply(struct settings_node *node)
 	struct remote_node *remote = node->remote;
 	bool ok = remote_receive(remote);
 
-	node->reply = settings_reply_decode(remote->data);
+	node->reply =
+	    remote->data != NULL ? remote->data : &settings_reply_none;
 	node->failure.text[0] = '\0';
 	if (node->reply->is_later || remote->state == REMOTE_OFFLINE ||
 	    remote->state == REMOTE_NO_KEEPER)
@@ -105,18 +100,13 @@ static void
 read_queue(const char *database, struct settings_node *node)
 {
 	static struct queued_change queued;
-	size_t size;
-	FILE *out;
+	GString *lines = g_string_new("");
 
-	free(node->queue);
-	node->queue = NULL;
-	out = open_memstream(&node->queue, &size);
-	if (out == NULL)
-		return;
 	for (unsigned i = 0; change_queue_get(database, node->name, i, &queued);
 	     i++)
-		fprintf(out, "%s\n", queued.text);
-	(void)fclose(out);
+		g_string_append_printf(lines, "%s\n", queued.text);
+	g_free(node->queue);
+	node->queue = g_string_free(lines, FALSE);
 }
 
 bool

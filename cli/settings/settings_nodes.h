@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * settings_nodes.h - sends a request of settings_part.h to the cluster's nodes.
+ * settings_nodes.h - sends a request of settings_reply.h to the cluster's
+ * nodes.
  */
 #ifndef CLI_SETTINGS_SETTINGS_NODES_H
 #define CLI_SETTINGS_SETTINGS_NODES_H

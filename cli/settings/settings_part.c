@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cli/settings/settings_part.h"
-
-#include <ctype.h>
+/* settings_part.c - the part of gaussha set, hba and status that runs on each
+ * node. */
 #include <errno.h>
 #include <fcntl.h>
+#include <glib.h>
 #include <poll.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
@@ -19,13 +18,12 @@
 #include "cli/settings/archive_trial.h"
 #include "cli/settings/change.h"
 #include "cli/settings/change_queue.h"
-#include "cli/settings/former_values.h"
 #include "cli/settings/hba_edit.h"
 #include "cli/settings/listening.h"
 #include "cli/settings/settings_reply.h"
-#include "cli/tool.h"
 #include "gauss/instance.h"
 #include "gauss/markers/last_run.h"
+#include "gauss/markers/untried.h"
 #include "gauss/owner.h"
 #include "gauss/programs/conf_trial.h"
 #include "gauss/programs/gs_ctl.h"
@@ -39,28 +37,18 @@
 #include "gauss/settings/setting_table_observe.h"
 #include "gauss/survey.h"
 #include "lib/fnv1a.h"
-#include "lib/own_files.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
 /* The local_change_*() functions test and write a change on this node. */
-
-#define LOCAL_CHANGE_SETTINGS_MAX 2048
-
-/* A row of pg_settings. */
-struct server_setting {
-	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX], unit[8], context[16];
-	char fallback[CONF_VALUE_MAX]; /* the value if no file sets it */
-	/* The value applies only to GaussHA's own session. */
-	bool is_of_session;
-};
 
 /* This structure is too large for the stack. */
 struct local_change {
 	struct instance instance;
 	struct hba_nodes nodes;
-	unsigned nsettings; /* 0 unless the server answers */
-	struct server_setting settings[LOCAL_CHANGE_SETTINGS_MAX];
+	/* The rows of pg_settings; NULL unless the server answers. */
+	const struct shown_setting *settings;
 	struct running_settings surveyed;
 	/* The file without and with the change. */
 	char before[CONF_FILE_HBA_MAX], after[CONF_FILE_HBA_MAX];
@@ -85,27 +73,26 @@ enum local_verdict {
 #define RELOADS   3
 #define RELOAD_MS 200
 
-static void
-copy_column(char *to, size_t size, const char *column)
+static char *
+copy_column(const char *column)
 {
-	snprintf(to, size, "%s", column == NULL ? "" : column);
+	return g_strdup(column == NULL ? "" : column);
 }
 
 static bool
 add_setting(void *context, const char *const columns[])
 {
 	struct local_change *local = context;
-	struct server_setting *row = &local->settings[local->nsettings];
+	struct shown_setting *row = g_new(struct shown_setting, 1);
 
-	if (local->nsettings == LOCAL_CHANGE_SETTINGS_MAX)
-		return true;
-	copy_column(row->name, sizeof(row->name), columns[0]);
-	copy_column(row->value, sizeof(row->value), columns[1]);
-	copy_column(row->unit, sizeof(row->unit), columns[2]);
-	copy_column(row->context, sizeof(row->context), columns[3]);
-	copy_column(row->fallback, sizeof(row->fallback), columns[4]);
-	row->is_of_session = columns[5] != NULL;
-	local->nsettings++;
+	*row = (struct shown_setting){ .next = local->settings,
+		.name = copy_column(columns[0]),
+		.value = copy_column(columns[1]),
+		.unit = copy_column(columns[2]),
+		.context = copy_column(columns[3]),
+		.fallback = copy_column(columns[4]),
+		.has_value = columns[5] == NULL };
+	local->settings = row;
 	return true;
 }
 
@@ -140,12 +127,12 @@ local_change_observe(struct local_change *local)
 }
 
 /* Returns the setting's row of pg_settings, or NULL if it is not known. */
-static const struct server_setting *
+static const struct shown_setting *
 local_change_setting(const struct local_change *local, const char *name)
 {
-	for (unsigned i = 0; i < local->nsettings; i++)
-		if (strcmp(local->settings[i].name, name) == 0)
-			return &local->settings[i];
+	EACH_ELEMENT (setting, local->settings)
+		if (strcmp(setting->name, name) == 0)
+			return setting;
 	return NULL;
 }
 
@@ -217,9 +204,9 @@ observe_setting_facts(const struct local_change *local, const char *file,
 {
 	setting_table_observe(&local->instance, file, ret_facts);
 	ret_facts->nstandbys = local->nodes.n;
-	for (unsigned i = 0; i < local->nsettings; i++)
-		setting_table_assign_running(ret_facts, local->settings[i].name,
-		    local->settings[i].value);
+	EACH_ELEMENT (setting, local->settings)
+		setting_table_assign_running(
+		    ret_facts, setting->name, setting->value);
 }
 
 /* Tests this text of postgresql.conf in TRIAL_FILE.  Returns false and sets
@@ -270,7 +257,7 @@ explain_rejection(const struct local_change *local, const struct change *change,
 
 	why_set(&remedy, "correct the name or the value");
 	for (unsigned i = 0; i < change->n; i++) {
-		const struct server_setting *setting =
+		const struct shown_setting *setting =
 		    local_change_setting(local, change->items[i].name);
 
 		if (setting != NULL)
@@ -338,8 +325,8 @@ try_rule(const struct local_change *local, const struct change *change,
 	struct conf_setting file[] = { [SSL] = { .name = "ssl" },
 		[AUTHORITY] = { .name = "ssl_ca_file" },
 		[PATH] = { .name = "hba_file" } };
-	const struct server_setting *ssl = local_change_setting(local, "ssl");
-	const struct server_setting *authority =
+	const struct shown_setting *ssl = local_change_setting(local, "ssl");
+	const struct shown_setting *authority =
 	    local_change_setting(local, "ssl_ca_file");
 	struct change_facts facts = { .owner = local->instance.owner,
 		.nodes = local->nodes };
@@ -438,6 +425,8 @@ struct part {
 	struct change change;
 	enum presence presence;
 	struct local_change local;
+	struct settings_reply reply;
+	struct written_setting *last_written; /* the end of reply.written */
 };
 
 static bool
@@ -455,16 +444,6 @@ read_request(const struct settings_request *request, const char *verbs,
 	       n < CIB_NAME_MAX && strchr(part->database, '/') == NULL &&
 	       strlen(part->node) < NODE_NAME_MAX &&
 	       change_parse(request->change, &part->change, why);
-}
-
-/* Locks this node's queue of changes until the process exits. */
-static bool
-lock_queue(const char *database, struct why *why)
-{
-	char name[CIB_NAME_MAX + 16];
-
-	snprintf(name, sizeof(name), "%s.change-lock", database);
-	return file_await_lock(name, why);
 }
 
 static enum presence
@@ -486,7 +465,7 @@ open_instance(const struct cib_database *of, struct instance *ret_instance)
 
 /* Finds the local instance. Without Pacemaker, the node counts as off. */
 static bool
-observe_instance(struct part *part, struct json *data, struct why *why)
+observe_instance(struct part *part, struct why *why)
 {
 	static struct cib cib;
 	const struct cib_database *database;
@@ -503,7 +482,7 @@ observe_instance(struct part *part, struct json *data, struct why *why)
 	part->presence = open_instance(database, &part->local.instance);
 	if (part->presence == PRESENCE_READY)
 		local_change_observe(&part->local);
-	json_flag(data, "has_regions", database->regions[0] != '\0');
+	part->reply.has_regions = database->regions[0] != '\0';
 	return true;
 }
 
@@ -534,33 +513,88 @@ drop_superseded(const struct part *part, struct change *change)
 	change->n = n;
 }
 
-/* Records the values that the change overwrites.  A failure is only logged,
- * because the other nodes have already made the change. */
-static void
-record_former_values(
-    const struct part *part, const struct change *change, bool is_rejected)
+/*
+ * A copy of postgresql.conf from before a change is queued. The primary may
+ * overwrite this node's file with its changed one before this node applies the
+ * change.
+ */
+#define SAVED_FILE STATE_SUFFIX_BEFORE_SET
+
+static bool
+read_copy(const char *database, const char *file, struct conf_setting *setting)
 {
-	const struct local_change *local = &part->local;
-	bool is_reloadable[CHANGE_ITEMS_MAX];
-	const struct former_facts facts = { .database = part->database,
-		.instance = &local->instance,
-		.conf = local->before,
-		.server_answers = local->nsettings > 0,
-		.is_rejected = is_rejected,
-		.is_reloadable = is_reloadable };
-	struct why why;
+	static char text[CONF_FILE_MAX];
 
+	if (last_run_file(database, file, text, sizeof(text)) < 0)
+		return false;
+	conf_file_parse(text, setting, 1);
+	return true;
+}
+
+/* Finds the value that the setting had before the change.  Returns false if it
+ * is unknown, or if the item changes nothing. */
+static bool
+find_former(const struct change_item *item, const struct untried_change *change,
+    const struct part *part, struct conf_setting *setting)
+{
+	conf_file_parse(part->local.before, setting, 1);
+	if (!decide_untried_is_in_file(change, part->local.before))
+		return true;
+	if (read_copy(part->database, SAVED_FILE, setting) &&
+	    fnv1a(setting->value) == item->previous)
+		return true;
+	/*
+	 * A node that was being rebuilt during gaussha set has no SAVED_FILE
+	 * from before the change, so use the other stored copy of
+	 * postgresql.conf.
+	 */
+	return fnv1a(item->is_default ? "" : item->value) != item->previous &&
+	       read_copy(part->database, "postgresql.conf", setting);
+}
+
+/*
+ * Records the values that the change will overwrite, so that they can be
+ * restored if the server does not start with the new ones; see
+ * gauss/markers/untried.h.
+ */
+static bool
+record_former_values(const struct part *part, const struct change *change,
+    bool is_rejected, struct why *why)
+{
+	static struct untried list;
+	struct untried_change added = { .is_awaited = is_rejected };
+	int lock = untried_open(part->database, &list);
+	pid_t pid;
+	bool ok;
+
+	if (lock < 0)
+		return why_fail(why, "their list cannot be locked");
+	if (process_find(&part->local.instance, &pid) == PROCESS_RUNNING)
+		added.server = untried_identify_server(pid, NULL);
+	if (part->local.settings != NULL)
+		decide_untried_settle(&list, added.server);
 	for (unsigned i = 0; i < change->n; i++) {
-		const struct server_setting *setting =
-		    local_change_setting(local, change->items[i].name);
+		const struct change_item *item = &change->items[i];
+		const struct shown_setting *running =
+		    local_change_setting(&part->local, item->name);
+		struct conf_setting former = { .name = item->name };
 
-		is_reloadable[i] = setting != NULL &&
-				   strcmp(setting->context, "postmaster") != 0;
+		strcpy(added.name, item->name);
+		strcpy(added.value,
+		    item->is_default ? UNTRIED_NO_LINE : item->value);
+		if (!find_former(item, &added, part, &former))
+			continue;
+		strcpy(added.before, former.value);
+		added.had_line = former.found;
+		added.replaced = fnv1a(former.value);
+		added.is_reloadable =
+		    running != NULL &&
+		    strcmp(running->context, "postmaster") != 0;
+		decide_untried_add(&list, &added);
 	}
-	if (!former_values_record(change, &facts, &why))
-		syslog(LOG_WARNING,
-		    "%s: the values from before the change are not stored: %s",
-		    part->database, why.text);
+	ok = untried_store(part->database, &list, why);
+	close(lock);
+	return ok;
 }
 
 /* Applies a queued change. Returns true if the change can be removed from the
@@ -573,6 +607,7 @@ apply_queued(struct part *part, struct change *change, bool may_be_edited,
 {
 	struct local_change *local = &part->local;
 	enum local_verdict verdict = LOCAL_ACCEPTED;
+	struct why problem;
 
 	if (!local_change_read(local, change_file(change), why))
 		return false;
@@ -587,8 +622,14 @@ apply_queued(struct part *part, struct change *change, bool may_be_edited,
 		verdict = local_change_try(local, change, why);
 	if (verdict == LOCAL_UNKNOWN)
 		return false;
-	if (change->kind == CHANGE_SET)
-		record_former_values(part, change, verdict == LOCAL_REJECTED);
+	/* A failure is only logged, because the other nodes have already made
+	 * the change. */
+	if (change->kind == CHANGE_SET &&
+	    !record_former_values(
+		part, change, verdict == LOCAL_REJECTED, &problem))
+		syslog(LOG_WARNING,
+		    "%s: the values from before the change are not stored: %s",
+		    part->database, problem.text);
 	if (verdict == LOCAL_REJECTED) {
 		syslog(LOG_WARNING, "%s: a queued change of %s is dropped: %s",
 		    part->database, change_file(change), why->text);
@@ -658,46 +699,47 @@ apply_queue(struct part *part, struct why *why)
 
 /* Returns true if the node has the data; otherwise the reply says why not. */
 static bool
-add_presence(const struct part *part, struct json *data)
+add_presence(struct part *part)
 {
-	json_flag(data, "is_later", part->presence == PRESENCE_LATER);
-	json_flag(data, "is_never", part->presence == PRESENCE_NEVER);
+	part->reply.is_later = part->presence == PRESENCE_LATER;
+	part->reply.is_never = part->presence == PRESENCE_NEVER;
 	return part->presence == PRESENCE_READY;
 }
 
 static void
-add_written(struct json *data, const char *name, const char *value,
+add_written(struct part *part, const char *name, const char *value,
     const char *included)
 {
-	json_open(data, NULL, '{');
-	json_text(data, "name", name);
-	settings_reply_add_text(data, "value", value);
-	settings_reply_add_text(data, "included", included);
-	json_flag(data, "is_shared",
-	    included[0] == '\0' && !setting_table_may_differ(name));
-	json_close(data, '}');
+	struct written_setting *line = g_new(struct written_setting, 1);
+
+	*line = (struct written_setting){ NULL, g_ascii_strdown(name, -1),
+		g_strdup(value), g_strdup(included), false };
+	line->is_shared =
+	    included[0] == '\0' && !setting_table_may_differ(line->name);
+	if (part->last_written == NULL)
+		part->reply.written = line;
+	else
+		part->last_written->next = line;
+	part->last_written = line;
 }
 
 static void
 add_shown(
-    struct json *data, const struct server_setting *setting, bool needs_restart)
+    struct part *part, const struct shown_setting *setting, bool needs_restart)
 {
-	json_open(data, NULL, '{');
-	json_text(data, "name", setting->name);
-	settings_reply_add_text(data, "value", setting->value);
-	settings_reply_add_text(data, "fallback", setting->fallback);
-	json_text(data, "unit", setting->unit);
-	json_text(data, "context", setting->context);
-	json_flag(data, "has_value", !setting->is_of_session);
-	json_flag(data, "needs_restart", needs_restart);
-	json_close(data, '}');
+	struct shown_setting *shown = g_new(struct shown_setting, 1);
+
+	*shown = *setting;
+	shown->needs_restart = needs_restart;
+	shown->next = part->reply.shown;
+	part->reply.shown = shown;
 }
 
 /* Returns true if the new value needs a restart.  With -1 the server chooses
  * the value itself, so the running value cannot be compared. */
 static bool
 would_need_restart(const struct local_change *local,
-    const struct change_item *item, const struct server_setting *running)
+    const struct change_item *item, const struct shown_setting *running)
 {
 	return strcmp(running->context, "postmaster") == 0 &&
 	       (conf_value_compare(item->value, running->value,
@@ -707,70 +749,66 @@ would_need_restart(const struct local_change *local,
 }
 
 static void
-describe_settings(const struct local_change *local, const struct change *change,
-    struct json *data)
+describe_setting(struct part *part, const struct change_item *item)
 {
+	const struct local_change *local = &part->local;
+	const struct shown_setting *running =
+	    local_change_setting(local, item->name);
 	char text[CONF_VALUE_MAX];
 
-	json_open(data, "written", '[');
-	for (unsigned i = 0; i < change->n; i++)
-		if (local_change_previous(local, &change->items[i], text))
-			add_written(data, change->items[i].name, text, "");
-	json_close(data, ']');
-	json_open(data, "shown", '[');
-	for (unsigned i = 0; i < change->n; i++) {
-		const struct change_item *item = &change->items[i];
-		const struct server_setting *running =
-		    local_change_setting(local, item->name);
-
-		if (running != NULL)
-			add_shown(data, running,
-			    would_need_restart(local, item, running));
-	}
-	json_close(data, ']');
+	if (local_change_previous(local, item, text))
+		add_written(part, item->name, text, "");
+	if (running != NULL)
+		add_shown(
+		    part, running, would_need_restart(local, item, running));
 }
 
 static void
-describe_rule(const struct local_change *local, const struct change *change,
-    struct json *data)
+describe_rule(struct part *part, const struct change_item *item)
 {
-	char text[CONF_VALUE_MAX], rivals[CONF_VALUE_MAX] = "";
-	const char *rule = change->items[0].value, *rules = local->after;
+	static char previous[CONF_VALUE_MAX], rivals[CONF_VALUE_MAX];
+	const struct local_change *local = &part->local;
+	const char *rules = local->after;
+	char rival[HBA_EDIT_RULE_MAX];
 
-	if (local_change_previous(local, change->items, text))
-		settings_reply_add_text(data, "previous_rule", text);
-	if (change->kind != CHANGE_ADD)
+	if (local_change_previous(local, item, previous))
+		part->reply.previous_rule = previous;
+	if (part->change.kind != CHANGE_ADD)
 		return;
-	json_number(data, "position",
-	    hba_edit_position(local->after, rule, &local->nodes));
-	while (hba_edit_next_rival(&rules, rule, text))
-		items_join(rivals, sizeof(rivals), text);
-	settings_reply_add_text(data, "rivals", rivals);
+	part->reply.position =
+	    hba_edit_position(local->after, item->value, &local->nodes);
+	while (hba_edit_next_rival(&rules, item->value, rival))
+		items_join(rivals, sizeof(rivals), rival);
+	part->reply.rivals = rivals;
 }
 
 static bool
-run_change(struct part *part, struct json *data, struct why *why)
+run_change(struct part *part, struct why *why)
 {
 	struct local_change *local = &part->local;
 	const struct change *change = &part->change;
+	/* The queue stays locked until the process exits. */
+	g_autofree char *lock =
+	    g_strconcat(part->database, ".change-lock", NULL);
 
-	if (!lock_queue(part->database, why) ||
-	    !observe_instance(part, data, why) ||
+	if (!file_await_lock(lock, why) || !observe_instance(part, why) ||
 	    (part->presence != PRESENCE_LATER && !apply_queue(part, why)))
 		return false;
-	if (!add_presence(part, data))
+	if (!add_presence(part))
 		return true;
 	decide_listening_localize(&local->nodes, &part->change);
 	if (!local_change_read(local, change_file(change), why) ||
 	    !local_change_edit(local, change, why))
 		return false;
-	json_flag(data, "changes", strcmp(local->before, local->after) != 0);
-	if (change->kind == CHANGE_SET)
-		describe_settings(local, change, data);
-	else
-		describe_rule(local, change, data);
+	part->reply.changes = strcmp(local->before, local->after) != 0;
+	for (unsigned i = 0; i < change->n; i++)
+		if (change->kind == CHANGE_SET)
+			describe_setting(part, &change->items[i]);
+		else
+			describe_rule(part, &change->items[i]);
 	if (strcmp(part->verb, "try") == 0 && change->kind == CHANGE_SET)
-		former_values_save_file(part->database, local->before);
+		(void)last_run_replace_file(
+		    part->database, SAVED_FILE, local->before);
 	if (strcmp(part->verb, "try") == 0)
 		return (change->kind != CHANGE_SET ||
 			   listening_keeps_vips(part->database, local->before,
@@ -779,7 +817,7 @@ run_change(struct part *part, struct json *data, struct why *why)
 		       archive_trial_run(&local->instance, change, why);
 	why_set(why, "its %s was edited at the same time, and lacks the change",
 	    change_file(change));
-	return strcmp(local->before, local->after) == 0 ||
+	return !part->reply.changes ||
 	       (change->kind == CHANGE_SET &&
 		   decide_change_is_in_effect(change, local->before));
 }
@@ -790,83 +828,77 @@ static bool
 serve_change(const void *arguments, struct json *data, struct why *why)
 {
 	struct part *part = &part_of_process;
+	bool ok;
 
 	(void)alarm(LIFETIME_S);
 	openlog("gaussha", LOG_PID, LOG_DAEMON);
-	if (read_request(arguments, "try apply", part, why) &&
-	    run_change(part, data, why))
-		return true;
-	if (strcmp(part->verb, "apply") == 0)
+	ok = read_request(arguments, "try apply", part, why) &&
+	     run_change(part, why);
+	envelope_add_members(data, &settings_reply_table, &part->reply);
+	if (!ok && strcmp(part->verb, "apply") == 0)
 		syslog(LOG_WARNING, "%s: a queued change is not applied: %s",
 		    part->database, why->text);
-	return false;
+	return ok;
 }
 
 static void
-list_line(const struct conf_entry *entry, void *data)
+list_line(const struct conf_entry *entry, void *part)
 {
-	char name[CONF_NAME_MAX];
-
-	TEXT_COPY(name, entry->name);
-	for (char *at = name; *at != '\0'; at++)
-		*at = (char)tolower((unsigned char)*at);
-	if (name[0] != '\0')
-		add_written(data, name, entry->value,
+	if (entry->name[0] != '\0')
+		add_written(part, entry->name, entry->value,
 		    entry->is_included ? entry->file : "");
 }
 
-static void
-list_settings(const struct local_change *local, struct json *data)
+/* Returns the rules of local->before, without comments. */
+static const char *
+collect_rules(const struct local_change *local, bool only_shared)
 {
-	json_open(data, "written", '[');
-	conf_walk(&local->instance, "postgresql.conf", list_line, data);
-	json_close(data, ']');
-	json_open(data, "shown", '[');
-	for (unsigned i = 0; i < local->nsettings; i++) {
-		const struct running_setting *surveyed = survey_settings_find(
-		    &local->surveyed, local->settings[i].name);
+	GString *rules = g_string_new("");
+	char rule[HBA_EDIT_RULE_MAX];
 
-		add_shown(data, &local->settings[i],
-		    surveyed != NULL && surveyed->change != SETTING_IS_SAME);
-	}
-	json_close(data, ']');
+	for (const char *at = local->before; hba_edit_next(&at, rule);)
+		if (rule[0] != '\0' &&
+		    (!only_shared || hba_edit_is_shared(rule, &local->nodes)))
+			g_string_append_printf(rules, "%s\n", rule);
+	return g_string_free(rules, FALSE);
 }
 
-/* Copies the rules of local->before, without comments, to local->after. */
-static const char *
-collect_rules(struct local_change *local, bool only_shared)
+static bool
+run_list(struct part *part, struct why *why)
 {
-	char rule[HBA_EDIT_RULE_MAX], *out = local->after;
+	struct local_change *local = &part->local;
 
-	for (const char *at = local->before; *at != '\0';)
-		if (hba_edit_next(&at, rule) && rule[0] != '\0' &&
-		    (!only_shared || hba_edit_is_shared(rule, &local->nodes)))
-			out = stpcpy(stpcpy(out, rule), "\n");
-	*out = '\0';
-	return local->after;
+	if (!observe_instance(part, why))
+		return false;
+	if (!add_presence(part))
+		return why_fail(
+		    why, "the database's files are missing or being built");
+	if (!local_change_read(local, "postgresql.conf", why) ||
+	    !local_change_read(local, "pg_hba.conf", why))
+		return false;
+	conf_walk(&local->instance, "postgresql.conf", list_line, part);
+	EACH_ELEMENT (setting, local->settings) {
+		const struct running_setting *surveyed =
+		    survey_settings_find(&local->surveyed, setting->name);
+
+		add_shown(part, setting,
+		    surveyed != NULL && surveyed->change != SETTING_IS_SAME);
+	}
+	part->reply.rules = collect_rules(local, false);
+	part->reply.shared_rules = collect_rules(local, true);
+	part->reply.is_whole = true;
+	return true;
 }
 
 static bool
 serve_list(const void *arguments, struct json *data, struct why *why)
 {
 	struct part *part = &part_of_process;
-	struct local_change *local = &part->local;
+	bool ok =
+	    read_request(arguments, "list", part, why) && run_list(part, why);
 
-	if (!read_request(arguments, "list", part, why) ||
-	    !observe_instance(part, data, why))
-		return false;
-	if (!add_presence(part, data))
-		return why_fail(
-		    why, "the database's files are missing or being built");
-	if (!local_change_read(local, "postgresql.conf", why) ||
-	    !local_change_read(local, "pg_hba.conf", why))
-		return false;
-	json_flag(data, "is_whole", true); /* 0.8.0 expects it */
-	list_settings(local, data);
-	settings_reply_add_text(data, "rules", collect_rules(local, false));
-	settings_reply_add_text(
-	    data, "shared_rules", collect_rules(local, true));
-	return true;
+	envelope_add_members(data, &settings_reply_table, &part->reply);
+	return ok;
 }
 
 const struct envelope_command settings_part_change = { "settings-change",

@@ -3,8 +3,7 @@
  * settings_reply.h - what gaussha set, hba and status ask of a node, and its
  * reply.  Pure.
  *
- * The files may be in any encoding, so their texts travel with %XX for special
- * bytes.
+ * packaging/json_tables derives the tables from the structures.
  */
 #ifndef CLI_SETTINGS_SETTINGS_REPLY_H
 #define CLI_SETTINGS_SETTINGS_REPLY_H
@@ -13,7 +12,7 @@
 #include "gauss/settings/conf_file.h"
 
 struct settings_request {
-	const char *verb; /* "try", "apply" or "list"; see settings_part.h */
+	const char *verb; /* "try", "apply" or "list" */
 	const char *database;
 	const char *node;   /* the receiving node's name in Pacemaker */
 	const char *change; /* as from change_format(), or "" */
@@ -23,17 +22,17 @@ struct settings_request {
 struct written_setting {
 	const struct written_setting *next;
 	const char *name; /* in lower case, like all names of settings here */
-	const char *value;
-	const char *included; /* the name of the included file, or "" */
-	bool is_shared;       /* the setting is compared between the nodes */
+	json_bytes value;
+	json_bytes included; /* the name of the included file, or "" */
+	bool is_shared;      /* the setting is compared between the nodes */
 };
 
 /* A setting of the running server. */
 struct shown_setting {
 	const struct shown_setting *next;
 	const char *name;
-	const char *value, *fallback; /* the value in effect, and the default */
-	const char *unit; /* the unit of both values, such as "8kB" */
+	json_bytes value, fallback; /* the value in effect, and the default */
+	const char *unit;           /* the unit of both values, such as "8kB" */
 	const char *context;
 	bool has_value; /* false if GaussHA's session overrides the value */
 	bool needs_restart;
@@ -53,30 +52,37 @@ struct settings_reply {
 	 * An existing rule of pg_hba.conf for the same connections as the
 	 * changed rule.
 	 */
-	const char *previous_rule;
+	json_bytes previous_rule;
 	/*
 	 * Where the rule is in this node's pg_hba.conf, encoded by
 	 * hba_edit_position().
 	 */
 	int64_t position;
-	const char *rivals;
+	json_bytes rivals;
 
 	/* In the reply to "list": all rules of pg_hba.conf, and those that all
 	 * nodes should have. Each rule ends with a newline. */
-	const char *rules, *shared_rules;
+	json_bytes rules, shared_rules;
+	bool is_whole; /* true with the rules; GaussHA 0.8.0 tests it */
 };
+
+/*
+ * The remote command that applies a node's queued changes. With the verb "try"
+ * it then tests the new change, and with "apply" it checks that the
+ * configuration files contain that change.
+ */
+extern const struct envelope_command settings_part_change;
+
+/*
+ * The remote command, with the verb "list", that reports a node's settings and
+ * pg_hba.conf rules.
+ */
+extern const struct envelope_command settings_part_list;
 
 extern const struct json_table settings_request_table, settings_reply_table;
 
 /* An empty reply, used for a node that has sent none. */
 extern const struct settings_reply settings_reply_none;
-
-/* Adds a text from the files, with its special bytes escaped. */
-void settings_reply_add_text(
-    struct json *data, const char *key, const char *text);
-
-/* Unescapes the texts of a parsed reply in place.  Call it only once. */
-const struct settings_reply *settings_reply_decode(const void *data);
 
 /*
  * These find a setting in the reply's files or in its running server, and

@@ -244,7 +244,7 @@ settings_show_rules(
 		    listed[0].name);
 	for (unsigned i = 0; i < n; i++)
 		print_rules(listed, n, i, out);
-	if (n > 1 && differences_print_rules(listed, n, database, out) == 0)
+	if (n > 1 && differences_print(listed, n, false, database, out) == 0)
 		output_line_format(
 		    out, "The rules for clients are equal on %s.", names);
 	for (unsigned i = 0; i < nodes->n; i++) {

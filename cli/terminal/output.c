@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -96,4 +97,28 @@ output_failure(const struct why *why)
 	fputs("gaussha: ", stderr);
 	output_line(stderr, why->text);
 	return 1;
+}
+
+char *
+output_local_time(time_t when)
+{
+	char text[32] = "?";
+	struct tm parts;
+
+	if (localtime_r(&when, &parts) != NULL)
+		(void)strftime(text, sizeof(text), "%F %T", &parts);
+	return g_strdup(text);
+}
+
+int
+output_usage_error(const char *format, ...)
+{
+	struct why why = { "" };
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(why.text, WHY_MAX - 1, _(format), args);
+	va_end(args);
+	(void)output_failure(&why);
+	return STATUS_USAGE;
 }

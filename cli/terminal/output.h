@@ -10,6 +10,7 @@
 
 #include <stdbool.h>
 #include <stdio.h>
+#include <time.h>
 
 struct why;
 
@@ -44,8 +45,16 @@ void output_line_format(FILE *out, const char *format, ...)
 void output_line_in_color(
     FILE *out, const char *sentence, enum color color, bool is_changed);
 
+/* Returns "2026-01-31 12:00:00", or "?". The caller calls g_free(). */
+char *output_local_time(time_t when);
+
 /* Prints "gaussha: " and the sentence on stderr.  Returns 1, the exit status
  * for a failure. */
 int output_failure(const struct why *why);
+
+/* Like output_failure(), but returns the exit status for a wrong command line.
+ */
+int output_usage_error(const char *format, ...)
+    __attribute__((format(printf, 1, 2)));
 
 #endif

@@ -38,32 +38,20 @@ struct upgrade_job {
 };
 
 /*
- * For ACT_SET_MODE and ACT_RESTART, step.target is a node's index. For the
+ * For ACTION_SET_MODE and ACTION_RESTART, the target is a node's index. For the
  * other actions it is the phase of the upgrade that they lead to.
  */
-enum upgrade_act {
-	ACT_SET_MODE,
-	ACT_RESTART,
-	/*
-	 * Tests the undo without changing anything. Without this test, an undo
-	 * that failed in the second database would leave the first one with the
-	 * old system catalog.
-	 */
-	ACT_TRY_ROLLBACK,
-	ACT_RUN_SCRIPTS,
-	ACT_TIDY,
-	ACT_ENTER,
-};
-
 static struct driver_step
-make_act(enum upgrade_act action, unsigned target)
+make_act(enum upgrade_action action, unsigned target)
 {
 	return (struct driver_step){ .verdict = DRIVER_ACT,
 		.action = action,
 		.target = target,
-		.unfinished = _(UNFINISHED),
-		.keeps_facts = action > ACT_RESTART && action != ACT_ENTER,
-		.is_last = action == ACT_ENTER && target == UPGRADE_NONE };
+		.unfinished = UNFINISHED,
+		.keeps_facts = action == ACTION_TRY_ROLLBACK ||
+			       action == ACTION_RUN_SCRIPTS ||
+			       action == ACTION_FINISH,
+		.is_last = action == ACTION_ADVANCE && target == UPGRADE_NONE };
 }
 
 static struct driver_step
@@ -71,8 +59,8 @@ make_beginning(struct upgrade_state state, struct upgrade_state next)
 {
 	struct driver_step step = make_act(
 	    state.phase == UPGRADE_APPLIED && next.phase == UPGRADE_UNDOING
-		? ACT_TRY_ROLLBACK
-		: ACT_ENTER,
+		? ACTION_TRY_ROLLBACK
+		: ACTION_ADVANCE,
 	    next.phase);
 
 	step.asks = true;
@@ -116,17 +104,14 @@ find_act(const struct upgrade_job *job, const struct driver_attempt *attempt,
 	case ACTION_BEGIN:
 		return make_beginning(facts->state, step.next);
 	case ACTION_SET_MODE:
-		return make_act(
-		    ACT_SET_MODE, (unsigned)(step.node - facts->nodes));
 	case ACTION_RESTART:
 		return make_act(
-		    ACT_RESTART, (unsigned)(step.node - facts->nodes));
+		    step.action, (unsigned)(step.node - facts->nodes));
+	case ACTION_TRY_ROLLBACK:
 	case ACTION_RUN_SCRIPTS:
-		return make_act(ACT_RUN_SCRIPTS, step.next.phase);
 	case ACTION_ADVANCE:
-		return make_act(ACT_ENTER, step.next.phase);
 	case ACTION_FINISH:
-		return make_act(ACT_TIDY, step.next.phase);
+		return make_act(step.action, step.next.phase);
 	case ACTION_DONE:
 		return (struct driver_step){ .verdict = DRIVER_DONE };
 	}
@@ -147,8 +132,8 @@ decide(
 	struct driver_step step;
 
 	if (last->keeps_facts)
-		return make_act(ACT_ENTER, last->target);
-	if (last->action == ACT_ENTER &&
+		return make_act(ACTION_ADVANCE, last->target);
+	if (last->action == ACTION_ADVANCE &&
 	    last->target != job->cluster.facts.state.phase) {
 		why_set(why,
 		    "the last step has had no effect: see crm_mon and gaussha check");
@@ -509,30 +494,29 @@ act(void *context, const struct driver_step *step, struct why *why)
 	const struct upgrade_facts *facts = &cluster->facts;
 	const struct upgrade_state state = facts->state;
 
-	switch ((enum upgrade_act)step->action) {
-	case ACT_SET_MODE:
+	switch (step->action) {
+	case ACTION_SET_MODE:
 		return run_task(cluster,
 		    upgrade_state_is_open(state)
 			? _("Entering the upgrade mode")
 			: _("Leaving the upgrade mode"),
 		    &facts->nodes[step->target], UPGRADE_TASK_MODE, state, why);
-	case ACT_RESTART:
+	case ACTION_RESTART:
 		return restart_and_settle(
 		    job, &facts->nodes[step->target], why);
-	case ACT_TRY_ROLLBACK:
+	case ACTION_TRY_ROLLBACK:
 		return run_task(cluster,
 		    _("Trying the rollback of the catalog"), facts->primary,
 		    UPGRADE_TASK_SCRIPTS, state, why);
-	case ACT_RUN_SCRIPTS:
+	case ACTION_RUN_SCRIPTS:
 		return run_task(cluster, scripts_title(state.phase),
 		    facts->primary, UPGRADE_TASK_SCRIPTS, state, why);
-	case ACT_TIDY:
+	case ACTION_FINISH:
 		return run_task(cluster, _("Tidying up"), NULL,
 		    UPGRADE_TASK_FINISH, state, why);
-	case ACT_ENTER:
-		break;
+	default:
+		return advance(job, find_next_state(job, step), why);
 	}
-	return advance(job, find_next_state(job, step), why);
 }
 
 static const struct driver_command upgrade = { .name = "upgrade",
@@ -597,10 +581,8 @@ command_upgrade(const struct arguments *arguments)
 	struct why why;
 
 	job.arguments = arguments;
-	if (!parse_request(arguments, &job.request, &why)) {
-		(void)output_failure(&why);
-		return STATUS_USAGE;
-	}
+	if (!parse_request(arguments, &job.request, &why))
+		return output_usage_error("%s", why.text);
 	if (!pooler_check(arguments, &why))
 		return output_failure(&why);
 	if (arguments->archive[0] != '\0')

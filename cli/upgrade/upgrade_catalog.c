@@ -5,11 +5,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/setup/archive.h"
+#include "cli/tool.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
@@ -141,13 +141,13 @@ static const struct pass {
 };
 
 /*
- * Prints the gsql command that runs a script. A script that cannot be examined
+ * Appends the gsql command that runs a script. A script that cannot be examined
  * is included, so that gsql reports the error. search_path is set again
  * afterwards, because some scripts reset it, and the next script must not find
  * users' objects.
  */
 static void
-include_script(struct script script, const struct pass *pass, FILE *out)
+include_script(struct script script, const struct pass *pass, GString *out)
 {
 	char name[NAME_MAX];
 	struct stat st;
@@ -155,14 +155,15 @@ include_script(struct script script, const struct pass *pass, FILE *out)
 	if (owner_file_stat(
 		script.instance, locate_script(script, name), &st) != -ENOENT &&
 	    (pass->selects == NULL || pass->selects(script)))
-		fprintf(out, "\\i %s\nSET search_path = pg_catalog;\n", name);
+		g_string_append_printf(
+		    out, "\\i %s\nSET search_path = pg_catalog;\n", name);
 }
 
 /* A script belongs to the upgrade if its number is above the old release's, up
  * to the new one's. */
 void
 upgrade_scripts_include(const struct instance *instance,
-    struct upgrade_state state, bool is_main, FILE *out)
+    struct upgrade_state state, bool is_main, GString *out)
 {
 	for (const struct pass *pass = passes[state.phase];
 	     pass->kind != NO_SCRIPT; pass++)
@@ -220,7 +221,10 @@ static const char guard_user_objects[] =
     " IF hit IS NOT NULL THEN RAISE EXCEPTION '" DEPENDENTS "%', hit; END IF;"
     " END$$;\n";
 
+/* A pass over all databases. */
 struct catalog_database {
+	const struct instance *instance;
+	struct upgrade_state state;
 	/*
 	 * The current database's position in the order of processing; 0 before
 	 * the first database and after the last.
@@ -251,13 +255,12 @@ read_database(void *context, const char *const columns[])
  * a database that is created meanwhile is not missed.
  */
 static bool
-next_database(const struct instance *instance,
-    struct catalog_database *database, struct why *why)
+next_database(struct catalog_database *database, struct why *why)
 {
 	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
 	enum session_failure failure;
 	struct session *session =
-	    session_open(instance, deadline, &failure, why);
+	    session_open(database->instance, deadline, &failure, why);
 	char sql[256];
 	bool ok;
 
@@ -303,69 +306,51 @@ explain_failure(const struct catalog_database *database, struct why *why)
 }
 
 /*
- * Writes a connection string for the database, because gsql would mistake a
+ * Returns a connection string for the database, because gsql would mistake a
  * plain name that contains "=" for a connection string. The scripts choose
  * their statements by the session's backend_version, so a repair of an outdated
  * catalog (--from) sets that to the release number of the old catalog.
  */
-static void
-format_conninfo(const struct catalog_database *database,
-    struct upgrade_state state, char *ret_text)
+static char *
+format_conninfo(const struct catalog_database *database)
 {
-	ret_text = stpcpy(ret_text, "dbname='");
-	for (const char *c = database->name; *c != '\0'; c++) {
-		if (*c == '\'' || *c == '\\')
-			*ret_text++ = '\\';
-		*ret_text++ = *c;
-	}
-	ret_text = stpcpy(ret_text, "'");
-	if (state.phase == UPGRADE_REPAIRING)
-		sprintf(ret_text, " backend_version=%u", state.from);
+	GString *text = g_string_new("dbname='");
+
+	for (const char *c = database->name; *c != '\0'; c++)
+		g_string_append_printf(
+		    text, "%s%c", strchr("'\\", *c) ? "\\" : "", *c);
+	g_string_append_c(text, '\'');
+	if (database->state.phase == UPGRADE_REPAIRING)
+		g_string_append_printf(
+		    text, " backend_version=%u", database->state.from);
+	return g_string_free(text, FALSE);
 }
 
-static FILE *
-begin_input(struct why *why)
-{
-	int fd = memfd_create("gaussha-upgrade", MFD_CLOEXEC);
-	FILE *input = fd < 0 ? NULL : fdopen(fd, "w");
-
-	if (input != NULL) {
-		fputs(prologue, input);
-		return input;
-	}
-	why_set(why, "cannot create a file in memory: %s", strerror(errno));
-	if (fd >= 0)
-		close(fd);
-	return NULL;
-}
-
-/*
- * Runs gsql on the commands in the file "input", and closes that file. The
- * result is in gsql.output.
- */
+/* Runs gsql on these commands. The result is in gsql.output. */
 static bool
-run_gsql(const struct instance *instance,
-    const struct catalog_database *database, struct upgrade_state state,
-    FILE *input, struct why *why)
+run_gsql(const struct catalog_database *database, const char *commands,
+    struct why *why)
 {
-	char program[OWNER_RUN_PROGRAM_MAX], port[8],
-	    conninfo[3 * DATABASE_NAME_MAX];
+	const struct instance *instance = database->instance;
+	g_autofree char *input = g_strconcat(prologue, commands, NULL);
+	g_autofree char *conninfo = format_conninfo(database);
+	g_autofree char *port = g_strdup_printf("%u", instance->port);
 	const char *argv[] = { "gsql", "-X", "-Atq", "-v", "ON_ERROR_STOP=on",
 		"-h", instance->socket_dir, "-p", port, "-d", conninfo, NULL };
-	bool ok = false, may_try = fflush(input) == 0 && ferror(input) == 0;
+	char program[OWNER_RUN_PROGRAM_MAX];
+	bool ok = false, may_try = true;
 
-	snprintf(port, sizeof(port), "%u", instance->port);
-	format_conninfo(database, state, conninfo);
 	owner_run_prepare(instance, argv,
 	    moment_after(moment_now(), SCRIPTS_MS), program, &gsql);
 	gsql.directory = instance->gausshome;
-	gsql.input_fd = fileno(input);
-	why_set(why, "there is no memory for the scripts");
+	gsql.input_fd = tool_make_input(input, why);
+	if (gsql.input_fd < 0)
+		return false;
 	for (unsigned i = 0; may_try && i < LOCK_TRIES; i++) {
 		ok = lseek(gsql.input_fd, 0, SEEK_SET) == 0 && run(&gsql, why);
 		may_try = !ok && has_missed_lock();
 	}
-	(void)fclose(input);
+	close(gsql.input_fd);
 	if (may_try)
 		why_set(why,
 		    "another session in the database %s holds a lock on the catalog: end long transactions and dumps",
@@ -376,32 +361,28 @@ run_gsql(const struct instance *instance,
 }
 
 static bool
-run_transaction(const struct instance *instance,
-    const struct catalog_database *database, struct upgrade_state state,
-    struct why *why)
+run_transaction(const struct catalog_database *database, struct why *why)
 {
-	FILE *input = begin_input(why);
+	g_autoptr(GString) input = g_string_new(
+	    "\\o /dev/null\nSTART TRANSACTION ISOLATION LEVEL READ COMMITTED READ WRITE;\n");
 
-	if (input == NULL)
-		return false;
-	fputs(
-	    "\\o /dev/null\nSTART TRANSACTION ISOLATION LEVEL READ COMMITTED READ WRITE;\n",
-	    input);
-	fputs(list_user_objects, input);
-	fputs("SET IsInplaceUpgrade = on;\n", input);
-	upgrade_scripts_include(
-	    instance, state, strcmp(database->name, "postgres") == 0, input);
-	fputs(guard_user_objects, input);
-	fputs(state.phase == UPGRADE_APPLIED ? "ROLLBACK;\n" : "COMMIT;\n",
-	    input);
-	return run_gsql(instance, database, state, input, why);
+	g_string_append(input, list_user_objects);
+	g_string_append(input, "SET IsInplaceUpgrade = on;\n");
+	upgrade_scripts_include(database->instance, database->state,
+	    strcmp(database->name, "postgres") == 0, input);
+	g_string_append(input, guard_user_objects);
+	g_string_append(input, database->state.phase == UPGRADE_APPLIED
+				   ? "ROLLBACK;\n"
+				   : "COMMIT;\n");
+	return run_gsql(database, input->str, why);
 }
 
 bool
 upgrade_catalog_run(const struct instance *instance, struct upgrade_state state,
     struct why *why)
 {
-	struct catalog_database database = { 0 };
+	struct catalog_database database = { .instance = instance,
+		.state = state };
 	char path[PATH_MAX];
 
 	if (upgrade_store_number(instance, UPGRADE_STORE) != state.to ||
@@ -410,26 +391,13 @@ upgrade_catalog_run(const struct instance *instance, struct upgrade_state state,
 			      instance, UPGRADE_STORE "/upgrade_sql", path)))
 		return why_fail(why,
 		    "the catalog scripts are missing: run gaussha upgrade --archive FILE there, or switch over to another node");
-	while (next_database(instance, &database, why)) {
+	while (next_database(&database, why)) {
 		if (database.rank == 0)
 			return true;
-		if (!run_transaction(instance, &database, state, why))
+		if (!run_transaction(&database, why))
 			break;
 	}
 	return false;
-}
-
-static bool
-run_query(const struct instance *instance,
-    const struct catalog_database *database, struct upgrade_state state,
-    const char *sql, struct why *why)
-{
-	FILE *input = begin_input(why);
-
-	if (input == NULL)
-		return false;
-	fprintf(input, "%s;\n", sql);
-	return run_gsql(instance, database, state, input, why);
 }
 
 static bool
@@ -448,18 +416,17 @@ has_library(
  * use.  A library without a file in the old release is built into the server,
  * and is skipped. */
 static bool
-verify_libraries(const struct instance *instance,
-    const struct catalog_database *database, struct upgrade_state state,
-    struct why *why)
+verify_libraries(const struct catalog_database *database, struct why *why)
 {
+	const struct instance *instance = database->instance;
 	char *rest = gsql.output;
 	const char *library;
 
-	if (!run_query(instance, database, state,
-		"SELECT DISTINCT substr(probin, 9) FROM pg_proc WHERE probin LIKE '$libdir/%'",
+	if (!run_gsql(database,
+		"SELECT DISTINCT substr(probin, 9) FROM pg_proc WHERE probin LIKE '$libdir/%';\n",
 		why))
 		return false;
-	while (state.phase == UPGRADE_PREPARING &&
+	while (database->state.phase == UPGRADE_PREPARING &&
 	       (library = strsep(&rest, "\n")) != NULL)
 		if (has_library(instance, ".", library) &&
 		    !has_library(instance, UPGRADE_STORE "/new", library))
@@ -477,10 +444,9 @@ verify_libraries(const struct instance *instance,
 #define MOT_TABLE  "MOT table "
 
 static bool
-verify_no_mot(const struct instance *instance,
-    const struct catalog_database *database, struct upgrade_state state,
-    struct why *why)
+verify_no_mot(const struct catalog_database *database, struct why *why)
 {
+	const struct upgrade_state state = database->state;
 	const char *table;
 
 	if (state.phase != UPGRADE_PREPARING || state.from >= MOT_IS_OFF ||
@@ -490,11 +456,11 @@ verify_no_mot(const struct instance *instance,
 		return why_fail(why,
 		    "the database %s cannot be searched for MOT tables, with which the new release would not start: allow connections to it first",
 		    database->name);
-	if (!run_query(instance, database, state,
+	if (!run_gsql(database,
 		"SELECT concat('" MOT_TABLE "', ftrelid::regclass)"
 		" FROM pg_foreign_table JOIN pg_foreign_server s ON s.oid = ftserver"
 		" JOIN pg_foreign_data_wrapper w ON w.oid = srvfdw"
-		" WHERE srvname = 'mot_server' OR fdwname = 'mot_fdw' LIMIT 1",
+		" WHERE srvname = 'mot_server' OR fdwname = 'mot_fdw' LIMIT 1;\n",
 		why))
 		return false;
 	table = strstr(gsql.output, MOT_TABLE);
@@ -509,15 +475,16 @@ bool
 upgrade_catalog_verify(const struct instance *instance,
     struct upgrade_state state, struct why *why)
 {
-	struct catalog_database database = { 0 };
+	struct catalog_database database = { .instance = instance,
+		.state = state };
 
-	for (unsigned n = 0; next_database(instance, &database, why); n++) {
+	for (unsigned n = 0; next_database(&database, why); n++) {
 		if (database.rank == 0)
 			return archive_fits(
 			    instance->datadir, n * DATABASE_BYTES, why);
-		if (!verify_no_mot(instance, &database, state, why) ||
+		if (!verify_no_mot(&database, why) ||
 		    (database.allows_connections &&
-			!verify_libraries(instance, &database, state, why)))
+			!verify_libraries(&database, why)))
 			break;
 	}
 	return false;

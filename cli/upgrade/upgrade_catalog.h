@@ -6,8 +6,8 @@
 #ifndef CLI_UPGRADE_UPGRADE_CATALOG_H
 #define CLI_UPGRADE_UPGRADE_CATALOG_H
 
+#include <glib.h>
 #include <stdbool.h>
-#include <stdio.h>
 
 #include "gauss/upgrade.h"
 
@@ -15,12 +15,12 @@ struct instance;
 struct why;
 
 /*
- * Prints gsql's commands that run the phase's scripts, in order, from
+ * Appends gsql's commands that run the phase's scripts, in order, from
  * GAUSSHOME. is_main is true for the database "postgres", which has scripts of
  * its own.
  */
 void upgrade_scripts_include(const struct instance *instance,
-    struct upgrade_state state, bool is_main, FILE *out);
+    struct upgrade_state state, bool is_main, GString *out);
 
 /* Checks that the disk has room for the scripts, that gsql can connect, and
  * that the new programs have the libraries of all functions and can load all

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/upgrade/upgrade_check.h"
 
-#include <stdlib.h>
+#include <glib.h>
 #include <string.h>
 
 #include "cli/check/findings.h"
 #include "cli/cluster/cib.h"
+#include "cli/items.h"
 #include "cli/upgrade/decide_upgrade.h"
 #include "cli/upgrade/upgrade_node.h"
 #include "gauss/instance.h"
@@ -21,7 +22,7 @@
 #define NAME "%63[A-Za-z0-9_]%c"
 
 void
-upgrade_check_list_objects(char *bki, FILE *out)
+upgrade_check_list_objects(char *bki, GString *out)
 {
 	char name[OBJECT_MAX], end;
 	bool has_named_rows = false;
@@ -40,69 +41,47 @@ upgrade_check_list_objects(char *bki, FILE *out)
 				 &end) != 2))
 			continue;
 		if (end == ' ')
-			fprintf(out, "%s ", name);
+			g_string_append_printf(out, "%s ", name);
 	}
-}
-
-/*
- * Returns a query for the objects of postgres.bki that the catalog lacks, or
- * NULL. The caller frees it.
- */
-static char *
-make_query(const struct instance *instance)
-{
-	char path[PATH_MAX], *sql = NULL, *bki = malloc(BKI_MAX);
-	FILE *out = NULL;
-	size_t size;
-
-	if (bki != NULL && owner_file_read(instance,
-			       upgrade_store_path(instance,
-				   "share/postgresql/postgres.bki", path),
-			       bki, BKI_MAX) > 0)
-		out = open_memstream(&sql, &size);
-	if (out != NULL) {
-		fputs("select unnest(string_to_array('", out);
-		upgrade_check_list_objects(bki, out);
-		fputs(
-		    "pg_class', ' ')) except select relname::text from pg_class"
-		    " except select typname::text from pg_type"
-		    " except select collname::text from pg_collation"
-		    " except select amname::text from pg_am order by 1 limit 3",
-		    out);
-		(void)fclose(out);
-	}
-	free(bki);
-	return sql;
 }
 
 static bool
 add_missing(void *context, const char *const columns[])
 {
-	struct why *missing = context;
-	const struct why before = *missing;
-
 	if (columns[0] != NULL)
-		why_set(missing, "%s%s%.63s", before.text,
-		    before.text[0] == '\0' ? "" : ", ", columns[0]);
+		items_join(context, WHY_MAX - 1, columns[0]);
 	return columns[0] != NULL;
 }
 
+/* Names some objects of postgres.bki that the catalog lacks. */
 static void
 find_missing(const struct instance *instance, struct why *missing)
 {
 	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
-	struct session *session = NULL;
+	g_autoptr(GString) sql =
+	    g_string_new("select unnest(string_to_array('");
+	g_autofree char *bki = g_malloc(BKI_MAX);
 	enum session_failure failure;
+	struct session *session;
+	char path[PATH_MAX];
 	struct why why;
-	char *sql = make_query(instance);
 
-	if (sql != NULL)
-		session = session_open(instance, deadline, &failure, &why);
+	if (owner_file_read(instance,
+		upgrade_store_path(
+		    instance, "share/postgresql/postgres.bki", path),
+		bki, BKI_MAX) <= 0)
+		return;
+	upgrade_check_list_objects(bki, sql);
+	g_string_append(sql,
+	    "pg_class', ' ')) except select relname::text from pg_class"
+	    " except select typname::text from pg_type"
+	    " except select collname::text from pg_collation"
+	    " except select amname::text from pg_am order by 1 limit 3");
+	session = session_open(instance, deadline, &failure, &why);
 	if (session != NULL)
-		(void)session_ask(
-		    session, deadline, sql, 1, add_missing, missing, &why);
+		(void)session_ask(session, deadline, sql->str, 1, add_missing,
+		    missing->text, &why);
 	session_close(session);
-	free(sql);
 }
 
 /*

@@ -10,7 +10,7 @@
 #ifndef CLI_UPGRADE_UPGRADE_CHECK_H
 #define CLI_UPGRADE_UPGRADE_CHECK_H
 
-#include <stdio.h>
+#include <glib.h>
 
 struct cib;
 struct findings;
@@ -25,9 +25,9 @@ void upgrade_check(const struct cib *cib, struct findings *findings);
 void decide_upgrade_formats(const struct upgrade_report *report,
     const char *database, struct findings *findings);
 
-/* Prints the names of the tables, indexes, types, collations and access methods
- * in the text of a postgres.bki, each followed by a blank. They have only
- * letters, digits and underscores. Modifies the text. */
-void upgrade_check_list_objects(char *bki, FILE *out);
+/* Appends the names of the tables, indexes, types, collations and access
+ * methods in the text of a postgres.bki, each followed by a blank. They have
+ * only letters, digits and underscores. Modifies the text. */
+void upgrade_check_list_objects(char *bki, GString *out);
 
 #endif

@@ -10,8 +10,8 @@
 #include "cli/check/check_facts.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/terminal/output.h"
-#include "cli/upgrade/upgrade_node.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/text.h"
 
@@ -80,7 +80,7 @@ add_node(struct remote_node *remote, const struct status_database *database,
 	struct upgrade_node node = { .name = remote->name };
 	bool only_votes = false;
 
-	if (remote_receive(remote)) {
+	if (remote->has_succeeded) {
 		const struct upgrade_reply *reply = remote->data;
 
 		read_report(reply, &node.report);
@@ -106,19 +106,14 @@ static void
 observe_nodes(
     const struct selection *selection, struct upgrade_cluster *cluster)
 {
-	static struct settings corosync;
 	struct remote_nodes *nodes = &cluster->nodes;
 	struct upgrade_facts *facts = &cluster->facts;
 	const struct upgrade_order request = { .database =
 						   cluster->resource.name };
 	unsigned n = 0;
 
-	(void)settings_read(&corosync);
-	remote_list(&corosync, nodes);
-	for (unsigned i = 0; i < nodes->n; i++)
-		remote_send(
-		    &nodes->others[i], &upgrade_report_command, &request);
-	remote_send(&nodes->self, &upgrade_report_command, &request);
+	(void)remote_read(nodes);
+	remote_ask_all(nodes, &upgrade_report_command, &request);
 	while (n < nodes->n && nodes->others[n].id < nodes->self.id)
 		add_node(&nodes->others[n++], selection->database, facts);
 	add_node(&nodes->self, selection->database, facts);
@@ -126,7 +121,8 @@ observe_nodes(
 		add_node(&nodes->others[n++], selection->database, facts);
 	facts->has_scheduled_backups = selection->database->backup.scheduled;
 	(void)restart_plan_must_wait(selection->database, &facts->unrest);
-	if (primary_move_target(selection, "", &facts->no_successor) != NULL)
+	if (primary_move_target(selection, "", false, &facts->no_successor) !=
+	    NULL)
 		facts->no_successor.text[0] = '\0';
 }
 

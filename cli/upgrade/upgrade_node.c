@@ -13,6 +13,7 @@
 #include "cli/files.h"
 #include "cli/remote/cluster_lock.h"
 #include "cli/remote/envelope.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/setup/archive.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
@@ -464,28 +465,6 @@ upgrade_node_observe(
 	session_close(session);
 }
 
-static const struct json_row request_rows[] = {
-	JSON_VALUE_ROW(upgrade_order, database),
-	JSON_VALUE_ROW(upgrade_order, task),
-	JSON_VALUE_ROW(upgrade_order, state),
-};
-static const struct json_table request_table =
-    JSON_TABLE(upgrade_order, request_rows);
-
-static const struct json_row reply_rows[] = {
-	JSON_VALUE_ROW(upgrade_reply, has_run),
-	JSON_VALUE_ROW(upgrade_reply, busy),
-	JSON_VALUE_ROW(upgrade_reply, installed),
-	JSON_VALUE_ROW(upgrade_reply, staged),
-	JSON_VALUE_ROW(upgrade_reply, working),
-	JSON_VALUE_ROW(upgrade_reply, had_new_formats),
-	JSON_VALUE_ROW(upgrade_reply, mode),
-	JSON_VALUE_ROW(upgrade_reply, release),
-	JSON_VALUE_ROW(upgrade_reply, staged_release),
-};
-static const struct json_table reply_table =
-    JSON_TABLE(upgrade_reply, reply_rows);
-
 static bool
 serve_report(const void *arguments, struct json *data, struct why *why)
 {
@@ -499,7 +478,7 @@ serve_report(const void *arguments, struct json *data, struct why *why)
 		return false;
 	if (cib_open_instance(resource, &instance, why))
 		upgrade_node_observe(&instance, &report);
-	envelope_add_members(data, &reply_table,
+	envelope_add_members(data, &upgrade_reply_table,
 	    &(struct upgrade_reply){ .has_run = cib_database_has_run(resource),
 		.busy = cluster_lock_is_taken(),
 		.installed = report.installed,
@@ -618,15 +597,15 @@ serve_task(const void *arguments, struct json *data, struct why *why)
 const struct envelope_command upgrade_report_command = {
 	.name = "upgrade-report",
 	.timeout_s = 30,
-	.arguments = &request_table,
-	.data = &reply_table,
+	.arguments = &upgrade_order_table,
+	.data = &upgrade_reply_table,
 	.serve = serve_report,
 };
 
 const struct envelope_command upgrade_task_command = {
 	.name = "upgrade-task",
 	.timeout_s = 4 * 3600,
-	.arguments = &request_table,
+	.arguments = &upgrade_order_table,
 	.serve = serve_task,
 };
 
@@ -636,13 +615,13 @@ upgrade_node_stage(const struct arguments *arguments, struct why *why)
 	static struct instance instance;
 	const struct cib_database *resource;
 	struct upgrade_report report;
-	struct selection selection;
+	const struct status_database *database =
+	    selection_peek(arguments->operand, why);
 	bool ok;
 
-	if (!selection_open(arguments->operand, &selection, why))
+	if (database == NULL)
 		return false;
-	resource = cib_query_database(selection.name, &cib, why);
-	selection_close(&selection);
+	resource = cib_query_database(database->name, &cib, why);
 	if (resource == NULL || !cib_open_instance(resource, &instance, why))
 		return false;
 	upgrade_node_observe(&instance, &report);

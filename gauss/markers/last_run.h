@@ -12,7 +12,7 @@
  *                       files cannot be stored
  *   db.started          see lone_run.h
  *   db.params           see agents/opengauss/valid_params.h
- *   db.before-set.conf  see cli/settings/former_values.h
+ *   db.before-set.conf  see cli/settings/settings_part.c
  *
  * Each file is replaced atomically when its content changes. Unknown keys are
  * skipped, so that an older release can read the file of a newer one.

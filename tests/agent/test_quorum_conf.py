@@ -91,17 +91,10 @@ class Trial(unittest.TestCase):
             self.assertNotIn("gaussha", said.partition("ended")[2])
             self.assertEqual(new, old)
 
-    def test_corosync_2_is_asked_in_its_own_way(self):
-        old = "#!/bin/sh\n[ $1 = -t ] || { echo \"$0: invalid option -- 'c'\"; exit 1; }\n"
-        said, new = on_node(conf("two_node: 1"), f"{ENABLE}; echo ended: $?", corosync=old + (
-            "grep -q 'model: gateway' $COROSYNC_MAIN_CONFIG_FILE\n"))
-        self.assertIn("ended: 0", said)
-        self.assertIn("model: gateway", new)
-
     def test_where_corosync_cannot_be_asked_that_is_said(self):
         old = conf("two_node: 1")
         said, new = on_node(old, f"{ENABLE}; echo ended: $?", corosync=(
-            "#!/bin/sh\necho \"$0: invalid option -- '${1#-}'\"; exit 1\n"))
+            "#!/bin/sh\nkill -9 $$\n"))
         self.assertIn("is not installed, because corosync -t could not test it", said)
         self.assertIn("ended: 1", said)
         self.assertEqual(new, old)

@@ -12,10 +12,9 @@
 
 #include "agents/opengauss/saved_state.h"
 #include "cli/admin/pooler.h"
-#include "cli/admin/pooler_code.h"
-#include "cli/admin/tolerate_node.h"
 #include "cli/remote/cluster_lock.h"
 #include "cli/remote/envelope.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/settings/change.h"
 #include "gauss/markers/last_run.h"
 #include "gauss/markers/restore_files.h"

@@ -66,7 +66,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	nodes[1].reply = reply_of_files("1", NULL, RULE "\n");
 	out = fmemopen(added, sizeof(added), "w");
 	if (out != NULL) {
-		(void)differences_print(nodes, 2, "", out);
+		(void)differences_print(nodes, 2, true, "", out);
 		fclose(out);
 	}
 	return 0;

@@ -6,8 +6,7 @@
 #include <string.h>
 
 #include "cli/admin/pooler.h"
-#include "cli/admin/pooler_code.h"
-#include "cli/admin/tolerate_node.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/upgrade/upgrade_node.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -35,16 +35,11 @@ fuzz_version(const char *text)
 static void
 fuzz_bki(char *text)
 {
-	char *names = NULL;
-	size_t size;
-	FILE *out = open_memstream(&names, &size);
+	g_autoptr(GString) names = g_string_new("");
 
-	if (out == NULL)
-		return;
-	upgrade_check_list_objects(text, out);
-	if (fclose(out) == 0 && strpbrk(names, "'\\\n") != NULL)
+	upgrade_check_list_objects(text, names);
+	if (strpbrk(names->str, "'\\\n") != NULL)
 		abort();
-	free(names);
 }
 
 int

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Checks the rules of the tree that doc/developers/architecture.md states.
-usage: structure.py includes | libraries | forks | starts | json | state | core
+usage: structure.py includes | libraries | forks | starts | state | core
                     | words | types | units | queries | layers | purity | boundary | names
 Run it in the checkout.  The last four read the objects in build/."""
 import collections
@@ -218,27 +218,6 @@ def check_types():
                 yield f"{source}: {homes[name]} defines a type {name} too"
 
 
-def status_members():
-    """Yields (structure, member, whether it is in "has") for cli/cluster/keeper_status.h."""
-    text = pathlib.Path("cli/cluster/keeper_status.h").read_text(encoding="utf-8")
-    text = re.sub(r"/\*.*?\*/", "", text, flags=re.DOTALL)
-    for structure, body in re.findall(r"^struct (\w+) {(.*?)^};", text, re.DOTALL | re.MULTILINE):
-        has = "".join(re.findall(r"struct {.*?} has;", body, re.DOTALL))
-        for part, is_has in (body.replace(has, ""), False), (has, True):
-            for member in re.findall(r"(\w+)[,;]", part):
-                if member not in ("next", "storage", "has"):
-                    yield structure, member, is_has
-
-
-def check_json():
-    """No member of the status stays 0 for lack of a row."""
-    rows = re.findall(r"JSON_(\w+)_ROW\(\s*(\w+),\s*(\w+)",
-                      pathlib.Path("cli/cluster/keeper_status.c").read_text(encoding="utf-8"))
-    filled = {(structure, member, kind == "HAS") for kind, structure, member in rows}
-    for structure, member, is_has in sorted(set(status_members()) - filled):
-        yield f"cli/cluster/keeper_status.c: {'has.' * is_has}{member} of struct {structure} has no row"
-
-
 def read_references():
     """Each function and variable has a section of its own.  Returns the section
     of each (source, symbol), with None for the source of an exported symbol, and
@@ -385,7 +364,7 @@ def check_names():
 
 
 CHECKS = {"includes": check_includes, "libraries": check_libraries, "forks": check_forks,
-          "json": check_json, "purity": check_purity, "boundary": check_boundary,
+          "purity": check_purity, "boundary": check_boundary,
           "names": check_names, "starts": check_starts, "layers": check_layers,
           "state": check_state, "core": check_core, "words": check_words, "types": check_types,
           "units": check_units, "queries": check_queries}

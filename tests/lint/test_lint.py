@@ -15,7 +15,6 @@ RULES = {
     "servers are started with closed ports": "structure.py starts",
     "a unit survives the kill of one process": "structure.py units",
     "the superuser queries only catalogs": "structure.py queries",
-    "every member of the status has a row": "structure.py json",
     "decisions are pure": "structure.py purity",
     "no decision reads a sentence": "reasons.py",
     "the keeper has one boundary and one state": "structure.py boundary",

@@ -27,7 +27,7 @@ reply_of_json(const char *text)
 		fprintf(stderr, "%s: %s\n", why.text, text);
 		abort();
 	}
-	return settings_reply_decode(&replies[turn]);
+	return &replies[turn];
 }
 
 /* Returns a list whose setting "a" has the default 1, and a line with each
@@ -35,27 +35,18 @@ reply_of_json(const char *text)
 static inline const struct settings_reply *
 reply_of_files(const char *first, const char *second, const char *rules)
 {
-	const char *const values[] = { first, second };
+	const struct written_setting last = { NULL, "a", second, "", true };
+	const struct written_setting line = { second != NULL ? &last : NULL,
+		"a", first, "", true };
+	const struct shown_setting shown = { .name = "a", .fallback = "1" };
 	static char text[1 << 17];
 	struct json data = json_begin(text, sizeof(text));
 
 	json_open(&data, NULL, '{');
-	json_open(&data, "written", '[');
-	for (unsigned i = 0; i < 2 && values[i] != NULL; i++) {
-		json_open(&data, NULL, '{');
-		json_text(&data, "name", "a");
-		settings_reply_add_text(&data, "value", values[i]);
-		json_flag(&data, "is_shared", true);
-		json_close(&data, '}');
-	}
-	json_close(&data, ']');
-	json_open(&data, "shown", '[');
-	json_open(&data, NULL, '{');
-	json_text(&data, "name", "a");
-	json_text(&data, "fallback", "1");
-	json_close(&data, '}');
-	json_close(&data, ']');
-	settings_reply_add_text(&data, "shared_rules", rules);
+	envelope_add_members(&data, &settings_reply_table,
+	    &(struct settings_reply){ .written = first != NULL ? &line : NULL,
+		.shown = &shown,
+		.shared_rules = rules });
 	json_close(&data, '}');
 	return reply_of_json(text);
 }

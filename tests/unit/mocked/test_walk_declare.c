@@ -6,6 +6,7 @@
 #include "cli/check/check_corosync.h"
 #include "cli/cluster/declaration.h"
 #include "cli/remote/remote.h"
+#include "cli/remote/remote_commands.h"
 #include "tests/unit/mocked/walk_run.h"
 
 #define NNODES 2
@@ -26,7 +27,6 @@ static struct host {
 
 static unsigned here;
 static bool wanted = true;
-static const void *sent;
 
 void
 check_observe_corosync(struct check_corosync *ret_corosync)
@@ -69,25 +69,17 @@ corosync_file_replace(const char *text, struct why *why)
 	return TEXT_COPY(node->file, text) < (int)sizeof(node->file);
 }
 
-void
-remote_list(const struct settings *corosync, struct remote_nodes *ret_nodes)
+bool
+remote_read(struct remote_nodes *ret_nodes)
 {
-	(void)corosync;
 	strcpy(ret_nodes->self.name, "n1");
 	strcpy(ret_nodes->others[0].name, "n2");
 	ret_nodes->n = ret_nodes->others[0].id = 1;
+	return true;
 }
 
-void
-remote_send(struct remote_node *node, const struct envelope_command *command,
-    const void *request)
-{
-	(void)node, (void)command;
-	sent = request;
-}
-
-bool
-remote_receive(struct remote_node *node)
+static bool
+serve(struct remote_node *node, const void *sent)
 {
 	char text[256];
 	struct json reply = envelope_begin_reply(text, sizeof(text));
@@ -105,6 +97,15 @@ remote_receive(struct remote_node *node)
 	    text, declare_node_command.data, &node->reply, NULL));
 	node->data = node->reply.body;
 	return ok;
+}
+
+void
+remote_ask_all(struct remote_nodes *nodes,
+    const struct envelope_command *command, const void *request)
+{
+	(void)command;
+	EACH_REMOTE (node, nodes)
+		node->has_succeeded = serve(node, request);
 }
 
 static bool

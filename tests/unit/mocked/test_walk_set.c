@@ -121,6 +121,7 @@ bool
 change_queue_commit(struct change_batch *batch, struct why *why)
 {
 	(void)why;
+	g_string_free(batch->xml, TRUE);
 	for (unsigned i = 0; i < NNODES; i++) {
 		struct node *node = &host->nodes[i];
 

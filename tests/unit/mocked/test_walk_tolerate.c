@@ -24,7 +24,6 @@ static struct host {
 } cluster, *host;
 
 static struct arguments arguments = { .operand = "120", .apply = true };
-static struct tolerate_request sent;
 
 void
 check_observe_corosync(struct check_corosync *ret_corosync)
@@ -59,16 +58,8 @@ check_observe_timeouts(
 }
 
 bool
-settings_read(struct settings *ret_settings)
+remote_read(struct remote_nodes *ret_nodes)
 {
-	ret_settings->n = 0;
-	return true;
-}
-
-void
-remote_list(const struct settings *corosync, struct remote_nodes *ret_nodes)
-{
-	(void)corosync;
 	strcpy(ret_nodes->self.name, "n1");
 	ret_nodes->n = NNODES - 1;
 	for (unsigned i = 1; i < NNODES; i++) {
@@ -76,27 +67,29 @@ remote_list(const struct settings *corosync, struct remote_nodes *ret_nodes)
 		snprintf(ret_nodes->others[i - 1].name, REMOTE_NAME_MAX, "n%u",
 		    i + 1);
 	}
+	return true;
 }
 
-void
-remote_send(struct remote_node *node, const struct envelope_command *command,
-    const void *request)
-{
-	(void)node, (void)command;
-	sent = *(const struct tolerate_request *)request;
-}
-
-bool
-remote_receive(struct remote_node *node)
+static bool
+serve(struct remote_node *node, const struct tolerate_request *sent)
 {
 	node->state = REMOTE_DONE;
 	node->data = &host->nodes[node->id];
-	if (strcmp(sent.verb, "write") != 0)
+	if (strcmp(sent->verb, "write") != 0)
 		return true;
 	if (!walk_point(&node->why))
 		return false;
-	host->nodes[node->id].file_s = sent.seconds;
+	host->nodes[node->id].file_s = sent->seconds;
 	return true;
+}
+
+void
+remote_ask_all(struct remote_nodes *nodes,
+    const struct envelope_command *command, const void *request)
+{
+	(void)command;
+	EACH_REMOTE (node, nodes)
+		node->has_succeeded = serve(node, request);
 }
 
 /* Each command has the timeout's name, and then its seconds. */

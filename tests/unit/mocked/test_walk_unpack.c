@@ -97,8 +97,10 @@ bool
 selection_open(
     const char *name, struct selection *ret_selection, struct why *why)
 {
+	static const struct status_database database = { .name = "db" };
+
 	(void)name, (void)why;
-	*ret_selection = (struct selection){ .name = "db" };
+	*ret_selection = (struct selection){ .database = &database };
 	return true;
 }
 

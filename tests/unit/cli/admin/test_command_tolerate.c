@@ -132,19 +132,18 @@ only_a_timeout_that_was_raised_is_lowered(void)
 static void
 a_node_that_is_off_or_old_prevents_a_change(void)
 {
-	static struct remote_node remote = { .name = "n2",
-		.state = REMOTE_OFFLINE };
-	struct corosync_change nodes = { 1, { { .remote = &remote } } };
+	static struct remote_nodes nodes = { .self = { .name = "n2",
+						 .state = REMOTE_OFFLINE } };
 
 	CHECK(decide_corosync_change_replies(&nodes, false, &why));
 	CHECK(!decide_corosync_change_replies(&nodes, true, &why));
 	CHECK_HAS(why.text, "n2 is offline");
-	remote.state = REMOTE_TOO_OLD;
+	nodes.self.state = REMOTE_TOO_OLD;
 	CHECK(!decide_corosync_change_replies(&nodes, false, &why));
 	CHECK_HAS(why.text, "upgrade it first");
-	remote.state = REMOTE_DONE;
-	nodes.list[0].has_succeeded = true;
-	remote.data = &(struct tolerate_state){ 30, 2, 2 };
+	nodes.self.state = REMOTE_DONE;
+	nodes.self.has_succeeded = true;
+	nodes.self.data = &(struct tolerate_state){ 30, 2, 2 };
 	CHECK_STR(decide_tolerate_find_pending(&nodes, 30), "n2");
 	CHECK_STR(decide_tolerate_find_pending(&nodes, 2), "n2");
 }

@@ -1,43 +1,44 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/fence_devices.h"
 
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "lib/why.h"
-#include "tests/unit/captures.h"
+#include "ocf/xpath.h"
 #include "tests/unit/check.h"
 
-static struct fence_devices devices;
-static char input[FENCE_INPUT_MAX];
+static char xml[8192], input[4096];
 
-static bool
+static void
 read_device(const char *pairs)
 {
-	static char xml[8192];
-	struct why why;
-
 	snprintf(xml, sizeof(xml),
-	    "<resources><group id=\"g\"><primitive id=\"board\" "
-	    "class=\"stonith\" type=\"fence_ipmilan\"><instance_attributes "
-	    "id=\"a\">%s</instance_attributes></primitive></group></resources>",
+	    "<primitive id=\"board\" class=\"stonith\" type=\"fence_ipmilan\">"
+	    "<instance_attributes id=\"a\">%s</instance_attributes></primitive>",
 	    pairs);
-	return fence_devices_read(xml, strlen(xml), &devices, &why);
+}
+
+static bool
+is_asked_about(const char *node)
+{
+	const struct xpath_element *document =
+	    xpath_read(xml, strlen(xml), NULL);
+	g_autofree char *text = fence_devices_input(document, node);
+
+	(void)xpath_close(document);
+	return text != NULL && g_strlcpy(input, text, sizeof(input)) > 0;
 }
 
 #define PAIR(name, value)                                                      \
 	"<nvpair id=\"" name "\" name=\"" name "\" value=\"" value "\"/>"
 
 static void
-the_lab_s_own_is_found_and_is_for_every_node(void)
+one_without_a_list_is_for_every_node(void)
 {
-	const char *xml = capture("cib-resources");
-	struct why why;
-
-	CHECK(fence_devices_read(xml, strlen(xml), &devices, &why));
-	CHECK_EQ(devices.n, 1);
-	CHECK_STR(devices.device[0].agent, "fence_lab");
-	CHECK(fence_devices_input(&devices.device[0], "n2", input));
+	read_device(PAIR("ip", "10.0.0.9"));
+	CHECK(is_asked_about("n2"));
 	CHECK(IS_PTR(strstr(input, "action=status\n"), input));
 	CHECK_HAS(input, "plug=n2\n");
 }
@@ -45,27 +46,27 @@ the_lab_s_own_is_found_and_is_for_every_node(void)
 static void
 an_agent_gets_its_own_parameters_and_always_the_harmless_action(void)
 {
-	CHECK(read_device(PAIR("ip", "10.0.0.9") PAIR("action", "off") PAIR(
-	    "pcmk_host_list", "n1 n2") PAIR("password", "a=b &amp; c")));
-	CHECK(fence_devices_input(&devices.device[0], "n1", input));
+	read_device(PAIR("ip", "10.0.0.9") PAIR("action", "off") PAIR(
+	    "pcmk_host_list", "n1 n2") PAIR("password", "a=b &amp; c"));
+	CHECK(is_asked_about("n1"));
 	CHECK_STR(input, "action=status\nnodename=n1\nplug=n1\nport=n1\n"
 			 "ip=10.0.0.9\npassword=a=b & c\n");
-	CHECK(!fence_devices_input(&devices.device[0], "n3", input));
-	CHECK(!fence_devices_input(&devices.device[0], "n", input));
+	CHECK(!is_asked_about("n3"));
+	CHECK(!is_asked_about("n"));
 }
 
 static void
 a_map_says_what_the_device_calls_a_node(void)
 {
-	CHECK(read_device(PAIR("pcmk_host_map", "n1:3;n11:4,5 n2=vm-2")
-		PAIR("pcmk_host_argument", "uuid")));
-	CHECK(fence_devices_input(&devices.device[0], "n11", input));
+	read_device(PAIR("pcmk_host_map", "n1:3;n11:4,5 n2=vm-2")
+		PAIR("pcmk_host_argument", "uuid"));
+	CHECK(is_asked_about("n11"));
 	CHECK_HAS(input, "\nuuid=4,5\n");
-	CHECK(fence_devices_input(&devices.device[0], "n2", input));
+	CHECK(is_asked_about("n2"));
 	CHECK_HAS(input, "\nuuid=vm-2\n");
-	CHECK(read_device(PAIR("pcmk_host_list", "n1,n2")
-		PAIR("pcmk_host_argument", "none")));
-	CHECK(fence_devices_input(&devices.device[0], "n2", input));
+	read_device(
+	    PAIR("pcmk_host_list", "n1,n2") PAIR("pcmk_host_argument", "none"));
+	CHECK(is_asked_about("n2"));
 	CHECK_STR(input, "action=status\nnodename=n2\n");
 }
 
@@ -73,12 +74,11 @@ a_map_says_what_the_device_calls_a_node(void)
 static void
 one_whose_password_is_kept_elsewhere_is_not_asked(void)
 {
-	CHECK(read_device(PAIR("ip", "10.0.0.9") PAIR("password", "lrm://")));
-	CHECK_EQ(devices.n, 0);
-	CHECK(!read_device("<"));
+	read_device(PAIR("ip", "10.0.0.9") PAIR("password", "lrm://"));
+	CHECK(!is_asked_about("n1"));
 }
 
-CHECK_CASES(the_lab_s_own_is_found_and_is_for_every_node,
+CHECK_CASES(one_without_a_list_is_for_every_node,
     an_agent_gets_its_own_parameters_and_always_the_harmless_action,
     a_map_says_what_the_device_calls_a_node,
     one_whose_password_is_kept_elsewhere_is_not_asked)

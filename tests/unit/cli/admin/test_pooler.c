@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/admin/pooler.h"
 
-#include "cli/admin/pooler_code.h"
 #include "tests/unit/check.h"
 
 #define VERDICT(...)                                                           \

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The keeper prints every key of the tables in cli/cluster/keeper_status.c, in
+ * The keeper prints every key of cli/cluster/keeper_status.h, in
  * that object and with that type.  If it prints a new key only in some state,
  * add that state to add_nodes() or add_features().
  */

@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cli/remote/remote_commands.h"
 #include "lib/own_files.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cli/admin/tolerate_node.h"
+#include "cli/remote/remote_commands.h"
 #include "tests/unit/check.h"
 
 static const struct envelope_command *const tolerate = &tolerate_node_command;

@@ -83,7 +83,7 @@ compared(const struct settings_reply *first, const struct settings_reply *other,
 	FILE *out = fmemopen(text, sizeof(text), "w");
 
 	text[0] = '\0';
-	(void)differences_print(nodes, 3, database, out);
+	(void)differences_print(nodes, 3, true, database, out);
 	fclose(out);
 	return text;
 }

@@ -247,7 +247,7 @@ an_unsuitable_archive_is_refused(void)
 static void
 the_objects_of_a_bootstrap_file_are_listed(void)
 {
-	char names[128] = "";
+	g_autoptr(GString) names = g_string_new("");
 	char bki[] = "create pg_type 1247 bootstrap\n"
 		     "insert OID = 16 ( bool 11 )\n"
 		     "insert OID = 17 ( zh_CN.utf8 11 )\n"
@@ -255,11 +255,9 @@ the_objects_of_a_bootstrap_file_are_listed(void)
 		     "insert OID = 15 ( plus 11 )\n"
 		     "declare unique index one 2661 on pg_cast\n"
 		     "declare index two 2662 on pg_cast\n";
-	FILE *out = fmemopen(names, sizeof(names), "w");
 
-	upgrade_check_list_objects(bki, out);
-	fclose(out);
-	CHECK_STR(names, "pg_type bool pg_operator one two ");
+	upgrade_check_list_objects(bki, names);
+	CHECK_STR(names->str, "pg_type bool pg_operator one two ");
 }
 
 static const char *

@@ -53,15 +53,15 @@ order_of(const char *state)
 {
 	static char order[256];
 	struct instance instance = scratch_instance(&scratch);
-	char text[4096] = "", *end = order;
-	FILE *out = fmemopen(text, sizeof(text), "w");
+	g_autoptr(GString) out = g_string_new("");
+	char *end = order;
 
 	strcpy(instance.gausshome, scratch.gausshome);
 	upgrade_scripts_include(
 	    &instance, upgrade_state_parse(state), true, out);
-	fclose(out);
 	*end = '\0';
-	for (const char *at = text; (at = strstr(at, SQL "/")) != NULL; at++)
+	for (const char *at = out->str; (at = strstr(at, SQL "/")) != NULL;
+	     at++)
 		end += sprintf(end, "%c%.3s ", at[strlen(SQL "/")],
 		    at + strcspn(at, ".") - 3);
 	return order;
