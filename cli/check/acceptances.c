@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/acceptances.h"
 
-#include <ctype.h>
+#include <glib.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -91,25 +91,15 @@ acceptances_apply(
 	findings_mark_accepted(findings, has_property, acceptances);
 }
 
-/* Looks up an id regardless of case and of "-" for "_", as in "Single-Link".
- * Returns NULL if there is none. */
-static const struct finding_kind *
-find_similar(const char *typed)
-{
-	char id[FINDING_ID_MAX];
-
-	snprintf(id, sizeof(id), "%s", typed);
-	for (char *c = id; *c != '\0'; c++)
-		*c = (char)(*c == '-' ? '_' : tolower((unsigned char)*c));
-	return finding_kind_named(id);
-}
-
 bool
 decide_acceptance(const struct acceptances *present, const char *id, bool undo,
     struct why *why)
 {
 	const struct finding_kind *kind = finding_kind_named(id);
-	const struct finding_kind *similar = find_similar(id);
+	/* The id regardless of case and of "-" for "_", as in "Single-Link". */
+	g_autofree char *plain =
+	    g_strdelimit(g_ascii_strdown(id, -1), "-", '_');
+	const struct finding_kind *similar = finding_kind_named(plain);
 
 	if (undo && acceptances_have(present, id))
 		return true;

@@ -10,8 +10,6 @@
 #include "cli/items.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/account.h"
-#include "lib/shell_words.h"
-#include "lib/text.h"
 #include "lib/translate.h"
 
 static bool

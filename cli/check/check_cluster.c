@@ -8,13 +8,10 @@
 #include <time.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/cluster/cib.h"
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_host.h"
 #include "cli/tool.h"
-#include "lib/run.h"
 #include "lib/text.h"
-#include "lib/why.h"
 #include "ocf/pacemaker.h"
 #include "protocol/params.h"
 

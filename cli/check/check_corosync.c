@@ -3,22 +3,18 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 #include <unistd.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/cluster/corosync_settings.h"
 #include "cli/cluster/declaration.h"
 #include "cli/items.h"
 #include "cli/tool.h"
 #include "cpg/decide_device_votes.h"
-#include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
-#include "lib/why.h"
 #include "links/config.h"
 #include "ocf/pacemaker.h"
 #include "protocol/properties.h"
@@ -86,23 +82,6 @@ check_gateway_section(
 #define SYNC_TIMEOUT_MS 30000
 #define RUNTIME         "runtime.config.totem."
 #define GATEWAY         "quorum.device.gateway."
-
-/* Reads the settings in effect, including values that corosync has computed. */
-static bool
-read_cmap(struct settings *settings, bool *ret_is_late)
-{
-	static const char *const argv[] = { "corosync-cmapctl", "totem.",
-		"quorum.", "nodelist.", "runtime.config.totem.", NULL };
-	static struct run tool;
-	struct why why;
-	bool ok = tool_run(argv, &tool, &why);
-
-	*ret_is_late = tool.timed_out;
-	if (!ok)
-		return false;
-	settings_of_cmap(tool.output, settings);
-	return true;
-}
 
 /* If corosync.conf gives a node no name, Pacemaker uses its ring0_addr, unless
  * that is an IP address. */
@@ -261,12 +240,20 @@ fill_gateway(const struct settings *settings, struct check_corosync *corosync)
 void
 check_observe_corosync(struct check_corosync *ret_corosync)
 {
+	/* These are the settings in effect, including those that Corosync has
+	 * computed. */
+	static const char *const argv[] = { "corosync-cmapctl", "totem.",
+		"quorum.", "nodelist.", RUNTIME, NULL };
 	static struct settings settings;
+	static struct run tool;
 
 	memset(ret_corosync, 0, sizeof(*ret_corosync));
 	if (access(COROSYNC_FILE, R_OK) == 0)
 		test_file(&ret_corosync->refusal);
-	ret_corosync->runs = read_cmap(&settings, &ret_corosync->is_late);
+	ret_corosync->runs = tool_run(argv, &tool, NULL);
+	ret_corosync->is_late = tool.timed_out;
+	if (ret_corosync->runs)
+		settings_of_cmap(tool.output, &settings);
 	ret_corosync->is_known = ret_corosync->runs || settings_read(&settings);
 	if (!ret_corosync->is_known)
 		return;
@@ -422,16 +409,17 @@ report_no_device(const struct check_facts *facts, struct findings *findings)
 }
 
 /* Features of votequorum that Corosync reads only when it starts. */
-#define FEATURE_RULE(corosync, name)                                                                                                                                                        \
-	{                                                                                                                                                                                   \
-		(corosync)->name, FINDING_QUORUM_OPTION,                                                                                                                                    \
-		    RULE_TEXT(                                                                                                                                                              \
-			"%s lets two parts of a cluster be quorate at the same time: a node that is alone must not continue",                                                               \
-			#name),                                                                                                                                                             \
-		    RULE_TEXT(                                                                                                                                                              \
-			"in /etc/corosync/corosync.conf, quorum: remove %s; then pcs cluster sync; when the service may be interrupted: pcs cluster stop --all && pcs cluster start --all", \
-			#name)                                                                                                                                                              \
-	}
+static void
+check_feature(bool is_set, const char *name, struct findings *findings)
+{
+	if (is_set)
+		findings_set_remedy(
+		    findings_raise(findings, FINDING_QUORUM_OPTION, subject,
+			"%s lets two parts of a cluster be quorate at the same time: a node that is alone must not continue",
+			name),
+		    "in /etc/corosync/corosync.conf, quorum: remove %s; then pcs cluster sync; when the service may be interrupted: pcs cluster stop --all && pcs cluster start --all",
+		    name);
+}
 
 static void
 check_votes(const struct check_facts *facts, struct findings *findings)
@@ -459,9 +447,8 @@ check_votes(const struct check_facts *facts, struct findings *findings)
 			"a node has %s votes instead of one: without it the others may have no quorum",
 			corosync->votes),
 		    _("in /etc/corosync/corosync.conf, nodelist: remove quorum_votes; then pcs cluster sync && pcs cluster reload corosync") },
-		FEATURE_RULE(corosync, auto_tie_breaker),
-		FEATURE_RULE(corosync, last_man_standing),
-		FEATURE_RULE(corosync, allow_downscale),
+	};
+	const struct finding_rule total[] = {
 		/* It may have been set before the quorum device was added.
 		   Corosync counts the votes in nodelist itself. */
 		{ expected != 0 && expected < (long)corosync->nnodes + device,
@@ -477,6 +464,11 @@ check_votes(const struct check_facts *facts, struct findings *findings)
 	};
 
 	RULES_APPLY(rules, subject, findings);
+	check_feature(corosync->auto_tie_breaker, "auto_tie_breaker", findings);
+	check_feature(
+	    corosync->last_man_standing, "last_man_standing", findings);
+	check_feature(corosync->allow_downscale, "allow_downscale", findings);
+	RULES_APPLY(total, subject, findings);
 }
 
 /* Sets the remedy to gaussha quorum enable, which corrects the votes and also

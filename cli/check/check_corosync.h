@@ -18,7 +18,6 @@ struct check_facts;
 struct config;
 struct finding;
 struct findings;
-struct why;
 
 struct check_corosync {
 	bool is_known; /* the settings were read, from the daemon or the file */

@@ -8,28 +8,23 @@
 #include <strings.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/check/check_server_files.h"
 #include "cli/check/fitness.h"
 #include "cli/cluster/keeper_status.h"
-#include "cli/items.h"
 #include "cli/settings/listening.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/no_data.h"
 #include "gauss/instance.h"
 #include "gauss/markers/restore_files.h"
-#include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/sessions/session.h"
 #include "gauss/settings/conf_file.h"
-#include "gauss/settings/hba.h"
 #include "gauss/settings/setting_table_observe.h"
 #include "gauss/upgrade.h"
 #include "lib/account.h"
+#include "lib/ip.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
-#include "lib/why.h"
-#include "links/config.h"
 
 #define ANSWER_MS 5000
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/check_host.h"
 
-#include <ctype.h>
 #include <glib.h>
 #include <sched.h>
 #include <stdio.h>
@@ -154,12 +153,18 @@ host_find_missing_flag(void)
 
 #define NAME_MS 5000
 
-static const char *const version_commands[PROGRAMS_COUNT][3] = {
-	[PROGRAM_COROSYNC] = { "corosync", "-v" },
-	[PROGRAM_PACEMAKER] = { "pacemakerd", "--version" },
-	[PROGRAM_CIBADMIN] = { "cibadmin", "--version" },
-	[PROGRAM_PCS] = { "pcs", "--version" },
-	[PROGRAM_KEEPER] = { "gausshad", "--version" },
+static const struct {
+	const char *argv[3]; /* prints the version */
+	const char *package, *debian;
+} programs[PROGRAMS_COUNT] = {
+	[PROGRAM_COROSYNC] = { { "corosync", "-v" }, "corosync", "corosync" },
+	[PROGRAM_PACEMAKER] = { { "pacemakerd", "--version" }, "pacemaker",
+	    "pacemaker" },
+	[PROGRAM_CIBADMIN] = { { "cibadmin", "--version" }, "pacemaker",
+	    "pacemaker-cli-utils" },
+	[PROGRAM_PCS] = { { "pcs", "--version" }, "pcs", "pcs" },
+	[PROGRAM_KEEPER] = { { "gausshad", "--version" }, "gaussha",
+	    "gaussha" },
 };
 
 /*
@@ -189,7 +194,7 @@ host_observe_versions(
 	static struct run tools[PROGRAMS_COUNT];
 
 	for (unsigned i = 0; i < PROGRAMS_COUNT; i++)
-		tools[i] = (struct run){ .argv = version_commands[i],
+		tools[i] = (struct run){ .argv = programs[i].argv,
 			.deadline = moment_after(moment_now(), timeout_ms) };
 	(void)run_all(tools, PROGRAMS_COUNT, NULL);
 	for (unsigned i = 0; i < PROGRAMS_COUNT; i++)
@@ -325,39 +330,27 @@ void
 decide_check_programs(
     const struct check_facts *facts, struct findings *findings)
 {
-	static const struct {
-		const char *name, *package, *debian;
-	} programs[PROGRAMS_COUNT] = {
-		[PROGRAM_COROSYNC] = { "corosync", "corosync", "corosync" },
-		[PROGRAM_PACEMAKER] = { "pacemakerd", "pacemaker",
-		    "pacemaker" },
-		[PROGRAM_CIBADMIN] = { "cibadmin", "pacemaker",
-		    "pacemaker-cli-utils" },
-		[PROGRAM_PCS] = { "pcs", "pcs", "pcs" },
-		[PROGRAM_KEEPER] = { "gausshad", "gaussha", "gaussha" },
-	};
-
 	for (unsigned i = 0; i < PROGRAMS_COUNT; i++) {
 		const struct check_version *version = &facts->host.programs[i];
+		const char *name = programs[i].argv[0];
+		const struct finding_rule rules[] = {
+			{ version->is_late, FINDING_PROGRAM_SLOW,
+			    RULE_TEXT(
+				"%s is installed, but did not print its version in time: the host is busy, or the program hangs",
+				name),
+			    NULL },
+			{ version->is_there, RULE_PASSED,
+			    FORMATTED("%s %s", name, version->version), NULL },
+			{ true, FINDING_PROGRAM_MISSING,
+			    RULE_TEXT(
+				"%s is not installed, or not in PATH", name),
+			    facts->host.is_debian ? FORMATTED("apt install %s",
+							programs[i].debian)
+						  : FORMATTED("dnf install %s",
+							programs[i].package) },
+		};
 
-		if (version->is_late)
-			findings_raise(findings, FINDING_PROGRAM_SLOW,
-			    "programs",
-			    "%s is installed, but did not print its version in time: the host is busy, or the program hangs",
-			    programs[i].name);
-		else if (version->is_there)
-			findings_add(findings, SEVERITY_OK, "programs", "%s %s",
-			    programs[i].name, version->version);
-		else
-			findings_set_remedy(
-			    findings_raise(findings, FINDING_PROGRAM_MISSING,
-				"programs",
-				"%s is not installed, or not in PATH",
-				programs[i].name),
-			    "%s install %s",
-			    facts->host.is_debian ? "apt" : "dnf",
-			    facts->host.is_debian ? programs[i].debian
-						  : programs[i].package);
+		RULES_APPLY_FIRST(rules, "programs", findings);
 	}
 }
 

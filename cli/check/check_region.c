@@ -2,7 +2,6 @@
 #include "cli/check/check_region.h"
 
 #include <glib.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "cli/check/findings.h"

@@ -138,20 +138,6 @@ static const struct json_row sent_result_rows[] = {
 static const struct json_table sent_result_table =
     JSON_TABLE(sent_result, sent_result_rows);
 
-static struct finding
-parse_finding(const struct sent_finding *sent)
-{
-	struct finding finding = { 0 };
-
-	TEXT_COPY(finding.id, sent->id);
-	finding.severity = findings_parse_severity(sent->severity);
-	TEXT_COPY(finding.subject, sent->subject);
-	TEXT_COPY(finding.node, sent->node);
-	why_set(&finding.what, "%s", sent->sentence);
-	TEXT_COPY(finding.remedy, sent->remedy);
-	return finding;
-}
-
 /*
  * Merges another node's output of gaussha check --json into *result. The output
  * has one line of JSON, and may also have lines from stderr.
@@ -175,8 +161,14 @@ merge_output(struct check_result *result, const char *output, uint64_t reporter)
 		return false;
 	for (const struct sent_finding *at = sent.findings; at != NULL;
 	     at = at->next) {
-		struct finding finding = parse_finding(at);
+		struct finding finding = { .severity = findings_parse_severity(
+					       at->severity) };
 
+		TEXT_COPY(finding.id, at->id);
+		TEXT_COPY(finding.subject, at->subject);
+		TEXT_COPY(finding.node, at->node);
+		why_set(&finding.what, "%s", at->sentence);
+		TEXT_COPY(finding.remedy, at->remedy);
 		merge(result, &finding, reporter);
 	}
 	has_findings = sent.findings != NULL;

@@ -8,15 +8,12 @@
 #include <sys/stat.h>
 
 #include "cli/check/findings.h"
-#include "gauss/files/server_directories.h"
 #include "gauss/instance.h"
 #include "gauss/programs/conf_trial.h"
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/programs/server_sockets.h"
-#include "gauss/settings/conf_file.h"
 #include "gauss/settings/requirements.h"
 #include "lib/account.h"
-#include "lib/text.h"
 #include "lib/why.h"
 
 /* Returns true if unix_socket_permissions and the socket's directory let other
@@ -61,9 +58,6 @@ server_settings_read(
 }
 
 #define EXAMINE_MS 10000
-
-_Static_assert(
-    CHECK_MISSING_MAX == SERVER_DIRECTORIES_MAX, "there is room for all");
 
 /* Returns true if a user other than root and the owner can change this path.  A
  * sticky parent such as /tmp is safe.  Unlike the check in lib/run.h, this one
@@ -139,7 +133,6 @@ void
 check_observe_server_files(
     const struct instance *instance, struct check_server_files *ret_files)
 {
-	static struct server_directory missing[SERVER_DIRECTORIES_MAX];
 	static struct server_sockets sockets;
 	struct server_settings settings;
 
@@ -152,13 +145,8 @@ check_observe_server_files(
 	ret_files->has_wide_socket = settings.has_wide_socket;
 	find_loose_program(instance, ret_files);
 	find_defects(instance, ret_files);
-	ret_files->nmissing = server_directories_missing(instance, missing);
-	for (unsigned i = 0; i < ret_files->nmissing; i++) {
-		TEXT_COPY(ret_files->missing[i].setting, missing[i].setting);
-		snprintf(ret_files->missing[i].path,
-		    sizeof(ret_files->missing[i].path), "%.255s",
-		    missing[i].path);
-	}
+	ret_files->nmissing =
+	    server_directories_missing(instance, ret_files->missing);
 }
 
 void

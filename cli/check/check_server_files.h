@@ -10,13 +10,11 @@
 #include <stdbool.h>
 
 #include "gauss/defect.h"
+#include "gauss/files/server_directories.h"
 #include "gauss/settings/conf_file.h"
 
-struct finding;
 struct findings;
 struct instance;
-
-#define CHECK_MISSING_MAX 5
 
 struct check_server_files {
 	/*
@@ -35,10 +33,8 @@ struct check_server_files {
 	 */
 	char loose_program[256];
 	unsigned nmissing;
-	struct {
-		char setting[32], path[256];
-		/* configured directories that do not exist */
-	} missing[CHECK_MISSING_MAX];
+	/* Configured directories that do not exist. */
+	struct server_directory missing[SERVER_DIRECTORIES_MAX];
 };
 
 void check_observe_server_files(

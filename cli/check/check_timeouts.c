@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "cli/check/check_facts.h"
-#include "cli/cluster/cib.h"
 #include "cli/items.h"
 #include "cli/tool.h"
 #include "gauss/instance.h"

@@ -10,7 +10,6 @@
 #include "cli/check/check_facts.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/settings/conf_file.h"
-#include "lib/shell_words.h"
 #include "lib/translate.h"
 #include "protocol/storage_claim.h"
 

@@ -9,9 +9,7 @@
 #include "cli/check/check_facts.h"
 #include "cli/cluster/inquiry.h"
 #include "cli/cluster/status_lookup.h"
-#include "cli/tool.h"
 #include "fencing/watchdog_survey.h"
-#include "lib/run.h"
 #include "lib/translate.h"
 
 /*
@@ -95,14 +93,6 @@ watchdog_assume_tolerance(struct host_watchdog *host, unsigned tolerance_s)
 }
 
 static void
-set_cluster_limits(
-    struct host_watchdog *host, const struct check_corosync *corosync)
-{
-	if (corosync->is_known)
-		set_limits(host, check_corosync_times(corosync));
-}
-
-static void
 survey(const char *wanted, bool is_virtual, struct watchdog_survey *ret_survey)
 {
 	watchdog_survey("", wanted, is_virtual, ret_survey);
@@ -130,7 +120,8 @@ watchdog_observe_host(struct host_watchdog *ret_host)
 	if (verdict.kind != HOST_WATCHDOG_NONE || ret_host->survey.n == 0)
 		return;
 	check_observe_corosync(&corosync);
-	set_cluster_limits(ret_host, &corosync);
+	if (corosync.is_known)
+		set_limits(ret_host, check_corosync_times(&corosync));
 }
 
 bool
@@ -152,7 +143,9 @@ check_observe_watchdogs(struct check_facts *facts)
 	bool answers = inquiry_status("", &status, &why);
 
 	observe_devices(&facts->watchdog);
-	set_cluster_limits(&facts->watchdog, &facts->corosync);
+	if (facts->corosync.is_known)
+		set_limits(
+		    &facts->watchdog, check_corosync_times(&facts->corosync));
 	for (unsigned i = 0; i < cib->ndatabases; i++) {
 		struct check_watchdog *watchdog = &facts->databases[i].watchdog;
 		const char *wanted = cib->databases[i].watchdog_device;

@@ -3,8 +3,8 @@
  * command_accept.c - gaussha accept, which silences warnings and notes by their
  * ids in the whole cluster, and lists them.
  */
+#include <glib.h>
 #include <stdio.h>
-#include <time.h>
 
 #include "cli/arguments.h"
 #include "cli/check/acceptances.h"
@@ -68,14 +68,12 @@ static bool
 act(void *state, const struct driver_step *step, struct why *why)
 {
 	const struct arguments *arguments = ((struct accept *)state)->arguments;
-	char day[16] = "", caller[104], origin[128];
-	time_t now = time(NULL);
-	struct tm parts;
+	g_autoptr(GDateTime) now = g_date_time_new_now_local();
+	g_autofree char *day = g_date_time_format(now, "%F");
+	char caller[104], origin[128];
 
-	if (localtime_r(&now, &parts) != NULL)
-		(void)strftime(day, sizeof(day), "%F", &parts);
 	inquiry_describe_caller("accept", caller, sizeof(caller));
-	snprintf(origin, sizeof(origin), _("%s, %s"), day, caller);
+	snprintf(origin, sizeof(origin), "%s, %s", day, caller);
 	return acceptances_store(arguments->operands[step->target],
 	    arguments->undo ? NULL : origin, why);
 }

@@ -8,18 +8,8 @@
 #include "cli/check/findings.h"
 #include "cli/terminal/output.h"
 #include "lib/own_files.h"
-#include "lib/translate.h"
 
 #define NEARLY_FULL_PERCENT 95
-
-static bool
-is_first_of_its_disk(const struct disk disks[], unsigned which)
-{
-	for (unsigned i = 0; i < which; i++)
-		if (disks[i].is_there && disks[i].device == disks[which].device)
-			return false;
-	return true;
-}
 
 static void
 decide_one(const struct disk *disk, struct findings *findings)
@@ -49,9 +39,15 @@ decide_one(const struct disk *disk, struct findings *findings)
 void
 decide_disks(const struct disk disks[DISKS_COUNT], struct findings *findings)
 {
-	for (unsigned i = 0; i < DISKS_COUNT; i++)
-		if (disks[i].is_there && is_first_of_its_disk(disks, i))
+	for (unsigned i = 0; i < DISKS_COUNT; i++) {
+		bool is_new = disks[i].is_there;
+
+		for (unsigned k = 0; k < i; k++)
+			is_new &= !disks[k].is_there ||
+				  disks[k].device != disks[i].device;
+		if (is_new)
 			decide_one(&disks[i], findings);
+	}
 }
 
 static const char *const paths[DISKS_COUNT] = { OWN_DIRECTORY_STATE,
@@ -100,15 +96,12 @@ void
 disks_print(FILE *out)
 {
 	static struct findings findings;
-	char line[WHY_MAX + REMEDY_MAX + 16];
 
 	findings.n = 0;
 	disks_check(&findings);
-	for (unsigned i = 0; i < findings.n; i++) {
-		snprintf(line, sizeof(line), _("%s. Run %s"),
+	for (unsigned i = 0; i < findings.n; i++)
+		output_line_format(out, "%s. Run %s",
 		    findings.list[i].what.text, findings.list[i].remedy);
-		output_line(out, line);
-	}
 }
 
 void

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/findings.h"
 
-#include <stdio.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "cli/check/check_result.h"
@@ -10,7 +8,6 @@
 #include "cli/terminal/finding_pages.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
-#include "lib/shell_words.h"
 #include "lib/text.h"
 
 struct finding *

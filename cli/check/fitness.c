@@ -6,9 +6,7 @@
 #include <string.h>
 
 #include "lib/run.h"
-#include "lib/shell_words.h"
 #include "lib/text.h"
-#include "lib/translate.h"
 
 /*
  * Timeout for a trial start. gaussdb loads hundreds of megabytes of libraries,

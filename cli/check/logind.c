@@ -1,20 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/logind.h"
 
-#include <glob.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <strings.h>
-#include <unistd.h>
 
-#include "cli/tool.h"
-#include "gauss/files/small_file.h"
 #include "gauss/programs/proc_table.h"
 #include "lib/byte_order_mark.h"
-#include "lib/run.h"
 #include "lib/text.h"
-#include "lib/why.h"
 
 void
 logind_parse(const char *text, enum known *removes)

@@ -6,9 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "cli/check/check_facts.h"
 #include "cli/check/check_server_files.h"
 #include "cli/check/check_timeouts.h"
 #include "cli/check/check_watchdog.h"
@@ -16,14 +14,12 @@
 #include "cli/cluster/corosync_settings.h"
 #include "cli/items.h"
 #include "cli/setup/decide_resources.h"
-#include "cli/setup/plan_host.h"
 #include "cli/setup/vip_address.h"
 #include "cli/tool.h"
 #include "fencing/watchdog_survey.h"
 #include "gauss/files/mot_files.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
-#include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
@@ -310,16 +306,6 @@ find_nodes(struct adopt_facts *facts, struct why *why)
 	return true;
 }
 
-/* Runs a tool; its output is "" if it fails.  Returns false and sets *why only
- * if it times out, because its answer is then unknown. */
-static bool
-run_tool(const char *const argv[], struct run *tool, struct why *why)
-{
-	if (!tool_run(argv, tool, why))
-		tool->output[0] = '\0';
-	return !tool->timed_out;
-}
-
 /*
  * Marks the nodes in "list" as online, and adds those without an instance of
  * the database to facts->others. "list" is the output of crm_node -p: names
@@ -422,15 +408,16 @@ examine_cluster(struct adopt_facts *facts, struct why *why)
 		snprintf(facts->nodes[i].name, sizeof(facts->nodes[i].name),
 		    "%.63s", name == NULL ? "" : name);
 	}
-	if (!run_tool(online, &tool, why))
+	/* A tool that fails lists nothing, but after a timeout that is unknown.
+	 */
+	if (tool_run(online, &tool, why))
+		note_online_nodes(facts, g_strdelimit(tool.output, "\n", '\0'));
+	if (!tool.timed_out && tool_run(groups, &tool, why))
+		for (unsigned i = 0; i < facts->nnodes; i++)
+			facts->nodes[i].has_keeper = adopt_observe_has_keeper(
+			    tool.output, facts->nodes[i].address);
+	if (tool.timed_out)
 		return false;
-	tool.output[strcspn(tool.output, "\n")] = '\0';
-	note_online_nodes(facts, tool.output);
-	if (!run_tool(groups, &tool, why))
-		return false;
-	for (unsigned i = 0; i < facts->nnodes; i++)
-		facts->nodes[i].has_keeper = adopt_observe_has_keeper(
-		    tool.output, facts->nodes[i].address);
 	check_observe_cluster(&facts->cluster);
 	return true;
 }
@@ -439,8 +426,6 @@ bool
 adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
     struct why *why)
 {
-	struct server_settings settings;
-
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	if (server->gausshome[0] == '\0')
 		return why_fail(why,
@@ -456,11 +441,7 @@ adopt_observe(const struct adopt_server *server, struct adopt_facts *ret_facts,
 	    !find_nodes(ret_facts, why))
 		return false;
 	query_server(ret_facts);
-	(void)server_settings_read(&ret_facts->instance, &settings);
-	ret_facts->hides_standbys = settings.hides_standbys;
-	ret_facts->lacks_thread_pool = settings.lacks_thread_pool;
-	ret_facts->lacks_slot_log = settings.lacks_slot_log;
-	ret_facts->has_wide_socket = settings.has_wide_socket;
+	(void)server_settings_read(&ret_facts->instance, &ret_facts->settings);
 	ret_facts->nmanagers =
 	    adopt_managers_find(ret_facts->instance.owner, ret_facts->managers);
 	if (!examine_cluster(ret_facts, why))

@@ -20,11 +20,11 @@
 #include "gauss/settings/replconninfo.h"
 #include "lib/account.h"
 
-struct adopt_server;
 struct why;
 
 #define ADOPT_NODES_MAX    (PEERS_MAX + 1)
 #define ADOPT_MANAGERS_MAX 8
+#define ADOPT_SERVERS_MAX  8
 
 /* An instance of the database; index 0 is the local one. */
 struct adopt_node {
@@ -54,12 +54,7 @@ struct adopt_facts {
 	unsigned release;   /* 5000003 for openGauss 5.0.3; 0 if unknown */
 	struct why silence; /* why the server does not answer, or "" */
 	struct server_state state;
-	/* Other users than the owner can connect to the Unix socket. */
-	bool has_wide_socket;
-	bool lacks_thread_pool; /* enable_thread_pool is off */
-	bool lacks_slot_log;    /* enable_slot_log is off */
-	/* track_activities is off, so pg_stat_replication is empty. */
-	bool hides_standbys;
+	struct server_settings settings;
 
 	unsigned nnodes;
 	struct adopt_node nodes[ADOPT_NODES_MAX];
@@ -88,13 +83,7 @@ struct adopt_facts {
 	struct why start_defect;
 };
 
-/*
- * The next functions find the openGauss servers that run on this host by their
- * processes, without any configuration.
- */
-
-#define ADOPT_SERVERS_MAX 8
-
+/* An openGauss server on this host, as found by its process. */
 struct adopt_server {
 	pid_t pid;
 	/* The owner of datadir; its uid if it has no name. */
@@ -129,15 +118,8 @@ bool adopt_server_choose(
 const struct adopt_server *decide_server(const struct adopt_server *servers,
     unsigned n, const char *owner, struct adopt_server *ret_stranger);
 
-/*
- * The next functions find other tools that start, stop or promote the local
- * database.  Two managers of one database would work against each other.
- */
-
-/*
- * Finds such tools among the running processes and in the owner's crontab.
- * Returns their number.
- */
+/* Finds other tools that would work against the cluster, among the running
+ * processes and in the owner's crontab.  Returns their number. */
 unsigned adopt_managers_find(
     const char *owner, struct adopt_manager ret_managers[ADOPT_MANAGERS_MAX]);
 

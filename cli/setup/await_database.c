@@ -14,18 +14,6 @@
 #include "lib/text.h"
 #include "lib/why.h"
 
-static bool
-is_writable(const struct status_database *database, struct why *why)
-{
-	const struct status_promotion *promotion = &database->promotion;
-	const char *reason = promotion->why;
-
-	if (promotion->writable)
-		return true;
-	return why_fail(why, "writes wait: %s",
-	    reason[0] != '\0' ? reason : _("this node is not the primary yet"));
-}
-
 bool
 await_is_healthy(const struct status_node *node, struct awaited_state *state)
 {
@@ -61,17 +49,6 @@ await_is_healthy(const struct status_node *node, struct awaited_state *state)
 	return false;
 }
 
-static bool
-are_nodes_healthy(
-    const struct status_database *database, struct awaited_state *state)
-{
-	const struct status_node *node = database->nodes;
-
-	while (node != NULL && await_is_healthy(node, state))
-		node = node->next;
-	return node == NULL;
-}
-
 bool
 await_is_safe(
     const struct status_database *database, struct awaited_state *state)
@@ -94,18 +71,29 @@ void
 await_read_state(enum plan_await what, const struct status_database *database,
     struct awaited_state *ret_state)
 {
+	const struct status_node *node =
+	    database != NULL ? database->nodes : NULL;
 	struct why *why = &ret_state->missing;
 
 	*ret_state = (struct awaited_state){ .is_reached = false };
-	if (database == NULL)
+	if (database == NULL) {
 		why_set(why, "the keeper does not know the database yet");
-	else if (what == PLAN_AWAIT_PRIMARY)
-		ret_state->is_reached = is_writable(database, why);
-	else
+	} else if (what == PLAN_AWAIT_PRIMARY) {
+		const char *reason = database->promotion.why;
+
 		ret_state->is_reached =
-		    are_nodes_healthy(database, ret_state) &&
-		    (what == PLAN_AWAIT_STANDBYS ||
-			await_is_safe(database, ret_state));
+		    database->promotion.writable ||
+		    why_fail(why, "writes wait: %s",
+			reason[0] != '\0'
+			    ? reason
+			    : _("this node is not the primary yet"));
+	} else {
+		while (node != NULL && await_is_healthy(node, ret_state))
+			node = node->next;
+		ret_state->is_reached =
+		    node == NULL && (what == PLAN_AWAIT_STANDBYS ||
+					await_is_safe(database, ret_state));
+	}
 }
 
 #define PRIMARY_MS 60000

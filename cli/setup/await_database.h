@@ -12,7 +12,6 @@
 #include "cli/cluster/keeper_status.h"
 #include "cli/setup/plan.h"
 
-struct awaited_state;
 struct why;
 
 /*

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/setup/plan.h"
 #include "fencing/tolerance.h"
 
 unsigned

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "cli/arguments.h"
-#include "cli/check/check_facts.h"
 #include "cli/check/findings.h"
 #include "cli/check/fitness.h"
 #include "cli/cluster/inquiry.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/command_create.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "cli/arguments.h"
@@ -16,7 +15,6 @@
 #include "cli/setup/decide_resources.h"
 #include "cli/setup/password.h"
 #include "cli/setup/pcsd.h"
-#include "cli/setup/plan.h"
 #include "cli/setup/plan_apply.h"
 #include "cli/setup/plan_print.h"
 #include "cli/setup/single_gateway.h"

@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/check/check_facts.h"
 #include "cli/check/check_timeouts.h"
 #include "cli/check/findings.h"
 #include "cli/check/fitness.h"

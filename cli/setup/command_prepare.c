@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
-#include "cli/check/check_facts.h"
 #include "cli/check/check_watchdog.h"
 #include "cli/check/findings.h"
 #include "cli/check/fitness.h"
@@ -20,8 +19,6 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
-#include "cli/tool.h"
-#include "lib/run.h"
 
 enum prepare_action { TRY_UNPACKED = PLAN_OWN_ACTIONS };
 

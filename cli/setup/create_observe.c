@@ -1,29 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/create_observe.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <glib.h>
 #include <libgen.h>
 #include <netinet/in.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/check/check_facts.h"
 #include "cli/check/check_host.h"
 #include "cli/check/check_server_files.h"
 #include "cli/check/check_watchdog.h"
-#include "cli/check/fitness.h"
 #include "cli/check/logind.h"
 #include "cli/cluster/selection.h"
 #include "cli/items.h"
 #include "cli/settings/listening.h"
-#include "cli/setup/adopt_observe.h"
 #include "cli/setup/decide_create.h"
 #include "cli/setup/decide_resources.h"
 #include "cli/setup/node_list.h"
@@ -31,9 +26,7 @@
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_host.h"
 #include "cli/setup/tcp_probe.h"
-#include "cli/setup/vip_address.h"
 #include "cli/tls/tls_files.h"
-#include "cli/tool.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/no_data.h"
 #include "gauss/files/small_file.h"
@@ -42,10 +35,8 @@
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/hba.h"
 #include "gauss/settings/replconninfo.h"
-#include "gauss/settings/setting_table.h"
 #include "gauss/settings/setting_table_observe.h"
 #include "lib/account.h"
-#include "lib/run.h"
 #include "lib/text.h"
 
 /* Returns 0 if the file exists, otherwise errno. */
@@ -318,30 +309,27 @@ find_online_nodes(struct create_facts *facts)
 	check_observe_cluster(&facts->adopt.cluster);
 }
 
-static bool
-is_port_in_use(unsigned port)
+/* Returns the first of the database's ports that is in use here, or 0. */
+static unsigned
+find_busy_port(unsigned first)
 {
-	struct sockaddr_in any = { .sin_family = AF_INET,
-		.sin_port = htons((uint16_t)port) };
-	int one = 1, fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	bool is = false;
+	for (unsigned port = first; port <= first + INSTANCE_PORTS_ABOVE;
+	     port++) {
+		struct sockaddr_in any = { .sin_family = AF_INET,
+			.sin_port = htons((uint16_t)port) };
+		int one = 1,
+		    fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+		bool is_busy;
 
-	if (fd < 0)
-		return false;
-	(void)setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &one, sizeof(one));
-	is = bind(fd, (struct sockaddr *)&any, sizeof(any)) != 0 &&
-	     errno == EADDRINUSE;
-	close(fd);
-	return is;
-}
-
-static void
-observe_ports(struct create_facts *facts)
-{
-	for (unsigned i = 0; i <= INSTANCE_PORTS_ABOVE && facts->busy_port == 0;
-	     i++)
-		if (is_port_in_use(facts->adopt.instance.port + i))
-			facts->busy_port = facts->adopt.instance.port + i;
+		(void)setsockopt(
+		    fd, SOL_SOCKET, SO_REUSEADDR, &one, sizeof(one));
+		is_busy = bind(fd, (struct sockaddr *)&any, sizeof(any)) != 0 &&
+			  errno == EADDRINUSE;
+		close(fd);
+		if (is_busy)
+			return port;
+	}
+	return 0;
 }
 
 /*
@@ -423,7 +411,7 @@ observe_settings(struct create_facts *facts)
 	const struct cib_database *existing =
 	    decide_resources_find(&facts->adopt);
 	struct peer_address peers[PEERS_MAX];
-	struct server_settings settings;
+	struct server_settings *settings = &facts->adopt.settings;
 	unsigned npeers = 0;
 
 	facts->names_peers =
@@ -433,16 +421,12 @@ observe_settings(struct create_facts *facts)
 	    existing != NULL && tls_files_exist(existing->name);
 	setting_table_observe(
 	    &facts->adopt.instance, "postgresql.conf", &facts->settings);
-	if (!server_settings_read(&facts->adopt.instance, &settings))
+	if (!server_settings_read(&facts->adopt.instance, settings))
 		return;
-	TEXT_COPY(facts->listen_addresses, settings.listen_addresses);
-	facts->is_local = is_local(settings.listen_addresses);
+	facts->is_local = is_local(settings->listen_addresses);
 	facts->lacks_senders =
-	    settings.wal_senders >= 0 &&
-	    settings.wal_senders < WAL_SENDERS_NEEDED((long)facts->nnodes - 1);
-	facts->adopt.lacks_thread_pool = settings.lacks_thread_pool;
-	facts->adopt.lacks_slot_log = settings.lacks_slot_log;
-	facts->adopt.has_wide_socket = settings.has_wide_socket;
+	    settings->wal_senders >= 0 &&
+	    settings->wal_senders < WAL_SENDERS_NEEDED((long)facts->nnodes - 1);
 }
 
 /*
@@ -508,7 +492,7 @@ observe_data(const struct arguments *arguments, struct create_facts *facts)
 		facts->adopt.is_new = true;
 		host_usual_owner(local.gausshome, facts->owner);
 		memcpy(instance->owner, facts->owner, sizeof(instance->owner));
-		observe_ports(facts);
+		facts->busy_port = find_busy_port(instance->port);
 		create_observe_directory(
 		    datadir, facts->owner, "/etc/fstab", &facts->directory);
 		facts->directory.rights =
@@ -574,7 +558,7 @@ observe_standbys(struct create_facts *facts)
 	adopt->is_alone = nstreaming == 0;
 	adopt->state = seen.state;
 	adopt->silence = seen.silence;
-	adopt->hides_standbys = seen.hides_standbys;
+
 	memcpy(adopt->nodes, seen.nodes, sizeof(adopt->nodes));
 }
 

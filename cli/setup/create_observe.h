@@ -133,7 +133,7 @@ struct create_facts {
 	bool has_record; /* the keepers remember a primary of this resource */
 	bool is_local;   /* listen_addresses has only loopback addresses */
 	bool has_certificate; /* the resource has one from gaussha tls */
-	char listen_addresses[CONF_VALUE_MAX];
+
 	bool forbids_listening; /* see cli/settings/listening.h */
 	bool lacks_senders;     /* max_wal_senders is too low for the nodes */
 	bool names_peers;       /* postgresql.conf has replconninfo */

@@ -10,7 +10,6 @@
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/plan.h"
 #include "gauss/db_state.h"
-#include "lib/shell_words.h"
 #include "lib/text.h"
 
 static const char database[] = "database";
@@ -41,7 +40,7 @@ check_server(const struct adopt_facts *facts, struct findings *findings)
 		    RULE_TEXT("it runs, but could not be started again: %.400s",
 			facts->start_defect.text),
 		    NULL },
-		{ facts->hides_standbys, RULE_FAULT,
+		{ facts->settings.hides_standbys, RULE_FAULT,
 		    _("track_activities is off: the keepers see neither standbys nor commits that wait"),
 		    RELOAD(facts, "-c", "track_activities=on") },
 	};
@@ -63,7 +62,7 @@ check_standbys(const struct adopt_facts *facts, struct findings *findings)
 		const struct adopt_node *node = &facts->nodes[i];
 
 		if (facts->state.role == ROLE_PRIMARY && !node->streams &&
-		    !facts->hides_standbys)
+		    !facts->settings.hides_standbys)
 			findings_set_remedy(
 			    findings_add(findings, SEVERITY_FAULT, database,
 				"the standby on %s does not stream: writes would wait for it",
@@ -101,13 +100,13 @@ check_risks(const struct adopt_facts *facts, struct findings *findings)
 	unsigned first = findings->n;
 
 	decide_ipc(facts->removes_ipc, (unsigned)facts->instance.uid, findings);
-	if (facts->has_wide_socket)
+	if (facts->settings.has_wide_socket)
 		decide_unix_socket(database, facts->instance.owner,
 		    facts->instance.datadir, findings);
 	for (unsigned i = first; i < findings->n; i++)
 		findings->list[i].severity = SEVERITY_WARNING;
 	/* The remedy needs a restart, which gaussha restart can do later. */
-	if (facts->lacks_thread_pool)
+	if (facts->settings.lacks_thread_pool)
 		findings_set_remedy(findings_add(findings, SEVERITY_WARNING,
 					database, THREAD_POOL_RISK),
 		    "gaussha check   # after the takeover, for the remedy");

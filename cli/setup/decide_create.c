@@ -12,12 +12,9 @@
 #include "cli/settings/listening.h"
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/decide_directory.h"
-#include "cli/setup/decide_resources.h"
-#include "cli/setup/plan.h"
 #include "cli/setup/vip_address.h"
 #include "cli/tls/decide_tls.h"
 #include "cli/tls/tls_files.h"
-#include "lib/shell_words.h"
 #include "lib/text.h"
 
 static const char nodes[] = "nodes";
@@ -241,8 +238,8 @@ check_settings(const struct create_facts *facts, struct findings *findings)
 		    RULE_TEXT(
 			"gs_guc reload -D %s -c \"listen_addresses='*'\"   # as %s; restart it if it does not listen then",
 			directory, facts->owner) },
-		{ stays && is_new && adopt->lacks_thread_pool, RULE_FAULT,
-		    _(THREAD_POOL_RISK),
+		{ stays && is_new && adopt->settings.lacks_thread_pool,
+		    RULE_FAULT, _(THREAD_POOL_RISK),
 		    STOP(facts, _("gaussha create starts it with the pool")) },
 		{ stays && is_new && facts->lacks_senders, RULE_FAULT,
 		    RULE_TEXT("max_wal_senders is too low for %u nodes",
@@ -251,7 +248,7 @@ check_settings(const struct create_facts *facts, struct findings *findings)
 	};
 
 	RULES_APPLY(rules, database, findings);
-	if (is_new && adopt->has_wide_socket)
+	if (is_new && adopt->settings.has_wide_socket)
 		decide_unix_socket(
 		    database, facts->owner, adopt->instance.datadir, findings);
 }
@@ -665,7 +662,7 @@ plan_missing_settings(const struct create_facts *facts, struct plan *plan)
 	 * primary. */
 	if (facts->data == CREATE_DATA_SERVES)
 		return;
-	if (facts->adopt.lacks_thread_pool) {
+	if (facts->adopt.settings.lacks_thread_pool) {
 		begin_gs_guc(facts, plan,
 		    _("Without the thread pool, openGauss does not always ask clients for a password"));
 		plan_step_add(plan, "-c " THREAD_POOL_ON);
@@ -728,10 +725,11 @@ plan_new_addresses(
 			     &facts->adopt.cluster.cib, vip) == NULL;
 	if (gains && facts->has_certificate)
 		plan_certificate(name, facts->client_networks, plan);
-	TEXT_COPY(addresses, facts->listen_addresses);
+	TEXT_COPY(addresses, facts->adopt.settings.listen_addresses);
 	add_vips(facts, addresses);
-	if (facts->listen_addresses[0] == '\0' || facts->forbids_listening ||
-	    strcmp(addresses, facts->listen_addresses) == 0)
+	if (facts->adopt.settings.listen_addresses[0] == '\0' ||
+	    facts->forbids_listening ||
+	    strcmp(addresses, facts->adopt.settings.listen_addresses) == 0)
 		return;
 	plan_step_begin(plan,
 	    "gaussha set listen_addresses=%s --db %s --apply --yes", addresses,

@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/decide_directory.h"
 
-#include <stdio.h>
 #include <string.h>
 
-#include "cli/setup/cluster_steps.h"
 #include "cli/setup/decide_resources.h"
 #include "gauss/files/no_data.h"
-#include "lib/shell_words.h"
 #include "lib/translate.h"
 
 static const char database[] = "database";
@@ -241,10 +238,8 @@ plan_initdb(
 void
 decide_directory_plan(const struct create_facts *facts, struct plan *plan)
 {
-	char quoted[PLAN_ARG_MAX / 2];
+	const char *quoted = PLAN_QUOTED(plan, facts->adopt.instance.datadir);
 
-	plan_step_quote(
-	    plan, facts->adopt.instance.datadir, quoted, sizeof(quoted));
 	if (!facts->directory.is_finished)
 		plan_initdb(facts, quoted, plan);
 	plan_step_shell(plan, facts->owner,

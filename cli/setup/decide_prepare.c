@@ -10,7 +10,6 @@
 #include "cli/check/fitness.h"
 #include "cli/check/logind.h"
 #include "cli/settings/listening.h"
-#include "cli/setup/plan.h"
 #include "gauss/instance.h"
 #include "lib/firewalld_sets.h"
 #include "lib/own_files.h"
@@ -169,14 +168,12 @@ plan_programs(const struct prepare_facts *facts,
     const struct prepare_options *options, struct plan *plan)
 {
 	const struct archive *archive = options->archive;
-	char inner[PLAN_ARG_MAX / 2], owner[2 * ACCOUNT_NAME_MAX];
+
 	unsigned first = plan->nsteps + 1;
 
-	plan_step_quote(plan, facts->owner, owner, sizeof(owner));
-	plan_step_quote(plan, archive->inner, inner, sizeof(inner));
 	plan_step_shell(plan, NULL,
 	    "mkdir -p " PREPARE_GAUSSHOME " && chown -h %s: " PREPARE_GAUSSHOME,
-	    owner)
+	    PLAN_QUOTED(plan, facts->owner))
 	    ->why = "openGauss";
 	if (archive->inner[0] == '\0') {
 		plan_step_shell(plan, facts->owner,
@@ -184,7 +181,8 @@ plan_programs(const struct prepare_facts *facts,
 	} else {
 		plan_step_shell(plan, facts->owner,
 		    RENEW " && tar %s -xOf - -- %s | tar -x%cf - -C " NEW,
-		    archive->unzip, inner, archive->inner_is_gzip ? 'z' : 'j');
+		    archive->unzip, PLAN_QUOTED(plan, archive->inner),
+		    archive->inner_is_gzip ? 'z' : 'j');
 		plan_step_shell(plan, facts->owner,
 		    "set -- %s && umask 022 && cd " NEW
 		    " && { " ARCHIVE_UNPACK_VERSION " || rm version.cfg; }",

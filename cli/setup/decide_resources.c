@@ -6,7 +6,6 @@
 
 #include "cli/items.h"
 #include "cli/setup/cluster_steps.h"
-#include "cli/setup/plan.h"
 #include "cli/setup/vip_address.h"
 #include "lib/text.h"
 
@@ -389,7 +388,7 @@ decide_resources(const struct adopt_facts *facts,
 	plan_vips(facts, options, clone, plan);
 	plan_standbys(facts, existing, clone, plan);
 	plan_tolerance(&facts->tolerance, plan->nsteps > nbefore, plan);
-	if (facts->lacks_slot_log) {
+	if (facts->settings.lacks_slot_log) {
 		plan_await_primary(plan);
 		plan_step_begin(plan,
 		    "gaussha set enable_slot_log=on --db %s --apply --yes",

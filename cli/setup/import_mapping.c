@@ -2,14 +2,11 @@
 #include "cli/setup/import_mapping.h"
 
 #include <glib.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "cli/items.h"
-#include "cli/setup/plain_text.h"
 #include "cli/setup/vip_address.h"
 #include "fencing/tolerance.h"
 #include "gauss/settings/conf_file.h"

@@ -2,19 +2,14 @@
 #include "cli/setup/import_plan.h"
 
 #include <glib.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "cli/check/check_timeouts.h"
 #include "cli/cluster/cib.h"
-#include "cli/cluster/corosync_settings.h"
 #include "cli/items.h"
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/decide_resources.h"
-#include "cli/setup/import_mapping.h"
-#include "cli/setup/plain_text.h"
-#include "cli/setup/plan.h"
 #include "cli/setup/plan_host.h"
 #include "cli/setup/plan_print.h"
 #include "cli/setup/vip_address.h"

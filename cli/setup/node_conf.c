@@ -2,7 +2,6 @@
 #include "cli/setup/node_conf.h"
 
 #include <glib.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "cli/setup/plain_text.h"

@@ -2,7 +2,6 @@
 #include "cli/setup/plain_text.h"
 
 #include <glib.h>
-#include <stdint.h>
 #include <string.h>
 
 #include "lib/byte_order_mark.h"

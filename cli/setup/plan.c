@@ -3,7 +3,6 @@
 
 #include <glib.h>
 #include <stdarg.h>
-#include <stddef.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -54,11 +53,11 @@ plan_step_insert(struct plan *plan, const char *after, const char *word)
 	}
 }
 
-void
-plan_step_quote(
-    struct plan *plan, const char *text, char *ret_word, size_t size)
+const char *
+plan_step_quote(struct plan *plan, const char *text, char *ret_word)
 {
-	plan->is_cut |= !shell_words_quote(text, ret_word, size);
+	plan->is_cut |= !shell_words_quote(text, ret_word, PLAN_ARG_MAX / 2);
+	return ret_word;
 }
 
 void
@@ -183,15 +182,13 @@ plan_step_last(struct plan *plan)
 void
 plan_step_initdb(struct plan *plan, const char *datadir, const char *owner)
 {
-	char quoted[PLAN_ARG_MAX / 2], user[PLAN_ARG_MAX / 2];
+	const char *quoted = PLAN_QUOTED(plan, datadir);
 
-	plan_step_quote(plan, datadir, quoted, sizeof(quoted));
-	plan_step_quote(plan, owner, user, sizeof(user));
 	plan_step_shell(plan, NULL,
 	    PASSWORD " | gs_initdb -D %s --nodename=dn -E UTF-8 --locale=C "
 		     "-U %s --pwfile=/dev/stdin && echo '" PLAN_STEP_MADE
 		     "' >>%s/postgresql.conf",
-	    quoted, user, quoted)
+	    quoted, PLAN_QUOTED(plan, owner), quoted)
 	    ->awaited = _("gs_initdb, which can take two minutes");
 }
 
@@ -212,20 +209,15 @@ find_value(const struct plan_step *step, const char *name)
 }
 
 static bool
-creates_database(const struct plan_step *step)
-{
-	for (unsigned i = 0; i < step->nargs; i++)
-		if (strcmp(step->args[i], "ocf:gaussha:opengauss") == 0)
-			return true;
-	return false;
-}
-
-static bool
 has_valid_params(const struct plan_step *step, struct why *why)
 {
 	const char *texts[OPENGAUSS_NPARAMS];
 	struct why error;
 
+	/* The step is "pcs resource create NAME AGENT ...". */
+	if (step->nargs < 5 ||
+	    strcmp(step->args[4], "ocf:gaussha:opengauss") != 0)
+		return true;
 	for (unsigned i = 0; i < OPENGAUSS_NPARAMS; i++)
 		texts[i] = find_value(step, opengauss_params[i].name);
 	if (params_find_invalid(texts, &error) == 0)
@@ -242,8 +234,7 @@ plan_check(const struct plan *plan, struct why *why)
 		    "the commands would be too long or too many (at most %d commands, with %d words of %d bytes): use shorter paths and names, or fewer addresses",
 		    PLAN_STEPS_MAX, PLAN_ARGS_MAX, PLAN_ARG_MAX - 1);
 	for (unsigned i = 0; i < plan->nsteps; i++)
-		if (creates_database(&plan->steps[i]) &&
-		    !has_valid_params(&plan->steps[i], why))
+		if (!has_valid_params(&plan->steps[i], why))
 			return false;
 	return true;
 }

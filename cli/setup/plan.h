@@ -141,9 +141,13 @@ void plan_step_arg(struct plan *plan, const char *format, ...)
  */
 void plan_step_insert(struct plan *plan, const char *after, const char *word);
 
-/* Quotes a text for a step that is a shell command. */
-void plan_step_quote(
-    struct plan *plan, const char *text, char *ret_word, size_t size);
+/* A text, quoted for a step that is a shell command.  The value lasts until the
+ * end of the block. */
+#define PLAN_QUOTED(plan, text)                                                \
+	plan_step_quote(plan, text, (char[PLAN_ARG_MAX / 2]){ "" })
+
+const char *plan_step_quote(
+    struct plan *plan, const char *text, char *ret_word);
 
 /*
  * Adds a note about something that the administrator must know before following

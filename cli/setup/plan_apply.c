@@ -2,14 +2,12 @@
 #include "cli/setup/plan_apply.h"
 
 #include <glib.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "cli/check/check_host.h"
 #include "cli/check/findings.h"
-#include "cli/cluster/inquiry.h"
 #include "cli/items.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/plan.h"

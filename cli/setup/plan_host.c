@@ -14,11 +14,9 @@
 
 #include "cli/check/check_host.h"
 #include "cli/check/findings.h"
-#include "cli/cluster/corosync_settings.h"
 #include "cli/items.h"
 #include "gauss/files/mot_files.h"
 #include "gauss/files/server_files.h"
-#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/text.h"

@@ -6,9 +6,7 @@
 
 #include "cli/cluster/inquiry.h"
 #include "cli/cluster/status_lookup.h"
-#include "cli/setup/plan.h"
 #include "cli/terminal/language.h"
-#include "cli/terminal/output.h"
 #include "lib/shell_words.h"
 
 bool

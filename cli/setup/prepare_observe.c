@@ -11,24 +11,19 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/check/check_facts.h"
 #include "cli/check/check_host.h"
 #include "cli/check/check_watchdog.h"
-#include "cli/check/fitness.h"
 #include "cli/check/logind.h"
 #include "cli/cluster/corosync_settings.h"
 #include "cli/settings/listening.h"
 #include "cli/setup/decide_prepare.h"
-#include "cli/setup/plan_host.h"
 #include "cli/tool.h"
 #include "gauss/instance.h"
 #include "gauss/programs/proc_table.h"
 #include "gauss/programs/server_sockets.h"
-#include "lib/account.h"
 #include "lib/firewalld_sets.h"
 #include "lib/own_files.h"
 #include "lib/run.h"
-#include "lib/why.h"
 #include "protocol/files.h"
 
 #define ZONES_MAX (1024 * 1024)

@@ -31,27 +31,25 @@ single_gateway_plan(const struct arguments *arguments,
 	return true;
 }
 
-/* The answer is not "yes", which a user or script may type out of habit. */
-static bool
-prompt(void)
-{
-	bool is_single = summary_prompt(
-	    _("Type single to declare that, or press Enter for the default:"),
-	    "single");
-
-	clearerr(stdin);
-	return is_single;
-}
-
 void
 single_gateway_offer(const struct arguments *arguments,
     const struct declaration *device, bool asks, struct plan *plan)
 {
+	bool is_single;
+
 	if (arguments->single_gateway || device->is_single ||
 	    !device->has_vote || !decide_declaration_allowed(device, NULL))
 		return;
 	declare_explain(device->gateways);
-	if (asks && isatty(STDIN_FILENO) && prompt())
+	/* The answer is not "yes", which a user or script may type out of
+	 * habit. */
+	is_single =
+	    asks && isatty(STDIN_FILENO) &&
+	    summary_prompt(
+		_("Type single to declare that, or press Enter for the default:"),
+		"single");
+	clearerr(stdin);
+	if (is_single)
 		add_step(plan);
 	else
 		language_print(stdout,

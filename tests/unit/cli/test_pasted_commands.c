@@ -144,7 +144,7 @@ create(void)
 	strcpy(facts.adopt.instance.datadir, text);
 	facts.nnodes = 3;
 	facts.peers[1].content = CONTENT_UNPROVEN;
-	facts.adopt.is_alone = facts.adopt.has_wide_socket = true;
+	facts.adopt.is_alone = facts.adopt.settings.has_wide_socket = true;
 	facts.peers[2].lacks_parent = true;
 	facts.directory.rights = RIGHTS_DENIED;
 	for (unsigned step = 0; step < 5; step++) {
@@ -168,7 +168,7 @@ adopt(void)
 	static struct adopt_facts facts = { .nnodes = 2,
 		.state.role = ROLE_PRIMARY,
 		.instance.owner = "omm",
-		.has_wide_socket = true };
+		.settings.has_wide_socket = true };
 	const struct resource_options options = { "", "" };
 
 	strcpy(facts.instance.datadir, text);

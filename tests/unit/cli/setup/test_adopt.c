@@ -148,7 +148,7 @@ static void
 a_server_that_hides_its_standbys_stands_against_it(void)
 {
 	begin();
-	facts.hides_standbys = true;
+	facts.settings.hides_standbys = true;
 	facts.nodes[1].streams = facts.nodes[2].streams = false;
 	CHECK(IS_EQ(faults(), 1) && is_said("track_activities is off"));
 	CHECK_STR(findings.list[0].remedy,
@@ -307,10 +307,10 @@ static void
 a_way_in_without_a_password_gets_a_warning(void)
 {
 	begin();
-	facts.has_wide_socket = true;
+	facts.settings.has_wide_socket = true;
 	CHECK(IS_EQ(faults(), 0) && is_said("unix_socket_permissions admits"));
 	CHECK(!is_said("enable_thread_pool"));
-	facts.lacks_thread_pool = true;
+	facts.settings.lacks_thread_pool = true;
 	CHECK(IS_EQ(faults(), 0) && is_said("enable_thread_pool is off"));
 }
 
@@ -321,7 +321,7 @@ the_slot_log_is_turned_on_once_a_primary_serves(void)
 	static char line[PLAN_COMMAND_MAX];
 
 	begin();
-	facts.lacks_slot_log = true;
+	facts.settings.lacks_slot_log = true;
 	decide_adopt_plan(&facts, &none, &plan);
 	CHECK(plan_format_step(plan_step_last(&plan), line));
 	CHECK_STR(line, "gaussha set enable_slot_log=on --db db --apply --yes");

@@ -390,16 +390,16 @@ an_existing_database_is_not_opened_without_the_thread_pool(void)
 	facts.data = CREATE_DATA_STOPPED;
 	make_plan();
 	CHECK_EQ(find(pool), 0);
-	facts.adopt.lacks_thread_pool = true;
+	facts.adopt.settings.lacks_thread_pool = true;
 	make_plan();
 	CHECK_EQ(count_faults(), 0);
 	CHECK(IS_GT(find(pool), 0) && IS_LT(find(pool), find("gs_ctl start")));
 	facts.data = CREATE_DATA_SERVES;
 	facts.names_peers = true;
 	CHECK(IS_EQ(count_faults(), 1) && is_said("enable_thread_pool is off"));
-	facts.adopt.lacks_thread_pool = false;
+	facts.adopt.settings.lacks_thread_pool = false;
 	CHECK_EQ(count_faults(), 0);
-	facts.adopt.has_wide_socket = true;
+	facts.adopt.settings.has_wide_socket = true;
 	CHECK(IS_EQ(count_faults(), 1) && is_said("unix_socket_permissions"));
 }
 
