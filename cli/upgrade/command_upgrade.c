@@ -47,7 +47,7 @@ make_act(enum upgrade_action action, unsigned target)
 	return (struct driver_step){ .verdict = DRIVER_ACT,
 		.action = action,
 		.target = target,
-		.unfinished = UNFINISHED,
+		.unfinished = _(UNFINISHED),
 		.keeps_facts = action == ACTION_TRY_ROLLBACK ||
 			       action == ACTION_RUN_SCRIPTS ||
 			       action == ACTION_FINISH,
