@@ -259,9 +259,11 @@ def find_impurities(is_entry, is_exempt=lambda symbol, section: False):
 
 
 def check_purity():
-    """A decision reaches no system call, clock, log or variable, by whatever calls."""
-    return find_impurities(lambda symbol, source: symbol.startswith("decide_") or "/decide_" in source
-                           or source in TABLES)
+    """A decision reaches no system call, clock, log or variable, by whatever calls.
+    Nor does a codec, apart from computing signatures and checksums."""
+    yield from find_impurities(lambda symbol, source: symbol.startswith("decide_") or "/decide_" in source)
+    yield from find_impurities(lambda symbol, source: source in TABLES, lambda symbol, section: re.fullmatch(
+        r"HMAC|EVP_sha256|CRYPTO_memcmp|(\.bss\.)?crc_tables", symbol))
 
 
 def check_boundary():
