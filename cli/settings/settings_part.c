@@ -723,18 +723,6 @@ add_written(struct part *part, const char *name, const char *value,
 	part->last_written = line;
 }
 
-static void
-add_shown(
-    struct part *part, const struct shown_setting *setting, bool needs_restart)
-{
-	struct shown_setting *shown = g_new(struct shown_setting, 1);
-
-	*shown = *setting;
-	shown->needs_restart = needs_restart;
-	shown->next = part->reply.shown;
-	part->reply.shown = shown;
-}
-
 /* Returns true if the new value needs a restart.  With -1 the server chooses
  * the value itself, so the running value cannot be compared. */
 static bool
@@ -759,8 +747,8 @@ describe_setting(struct part *part, const struct change_item *item)
 	if (local_change_previous(local, item, text))
 		add_written(part, item->name, text, "");
 	if (running != NULL)
-		add_shown(
-		    part, running, would_need_restart(local, item, running));
+		settings_reply_add_shown(&part->reply, running,
+		    would_need_restart(local, item, running));
 }
 
 static void
@@ -881,7 +869,7 @@ run_list(struct part *part, struct why *why)
 		const struct running_setting *surveyed =
 		    survey_settings_find(&local->surveyed, setting->name);
 
-		add_shown(part, setting,
+		settings_reply_add_shown(&part->reply, setting,
 		    surveyed != NULL && surveyed->change != SETTING_IS_SAME);
 	}
 	part->reply.rules = collect_rules(local, false);

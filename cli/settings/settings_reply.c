@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/settings/settings_reply.h"
 
+#include <glib.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,6 +10,18 @@
 const struct settings_reply settings_reply_none = {
 	.previous_rule = "", .rivals = "", .rules = "", .shared_rules = ""
 };
+
+void
+settings_reply_add_shown(struct settings_reply *reply,
+    const struct shown_setting *setting, bool needs_restart)
+{
+	struct shown_setting *shown = g_new(struct shown_setting, 1);
+
+	*shown = *setting;
+	shown->needs_restart = needs_restart;
+	shown->next = reply->shown;
+	reply->shown = shown;
+}
 
 const struct written_setting *
 settings_reply_written(const struct settings_reply *reply, const char *name)

@@ -84,6 +84,10 @@ extern const struct json_table settings_request_table, settings_reply_table;
 /* An empty reply, used for a node that has sent none. */
 extern const struct settings_reply settings_reply_none;
 
+/* Adds a copy of the setting, which is never freed. */
+void settings_reply_add_shown(struct settings_reply *reply,
+    const struct shown_setting *setting, bool needs_restart);
+
 /*
  * These find a setting in the reply's files or in its running server, and
  * return NULL if there is none. If the files have several lines for it, the
