@@ -21,6 +21,7 @@
 #include "agents/opengauss/repair_rules.h"
 #include "agents/opengauss/saved_state.h"
 #include "fencing/fenced_marker.h"
+#include "gauss/files/audit_trail.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/no_data.h"
 #include "gauss/files/outside_parts.h"
@@ -371,8 +372,11 @@ begin_data_copy(struct agent_observer *observer,
 	keeper_stand_down(observer, deadline);
 	(void)lone_run_check(&observer->instance, observer->resource, NULL);
 	if (!halt(observer, HALT_ENDED, moment_after(moment_now(), BRIEF_MS),
-		why) ||
-	    !gs_ctl_begin_build(&observer->instance,
+		why))
+		return false;
+	if (!audit_trail_park(&observer->instance, why))
+		log_warning("%s", why->text);
+	if (!gs_ctl_begin_build(&observer->instance,
 		needs_full_build ? BUILD_FULL : mode, source.text, &child, why))
 		return false;
 	saved_state_keep_helper(observer->resource, child.pid, true);
@@ -417,6 +421,8 @@ repair_finish_directory(const struct agent_observer *observer)
 		observer->params->datadir, &why))
 		log_warning("%s", why.text);
 	if (!outside_links_return(&observer->instance, &why))
+		log_warning("%s", why.text);
+	if (!audit_trail_return(&observer->instance, &why))
 		log_warning("%s", why.text);
 	if (!conf_included_return(&observer->instance, &why))
 		log_warning("%s", why.text);

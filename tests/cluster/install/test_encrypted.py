@@ -76,6 +76,16 @@ class Encrypted(unittest.TestCase):
         self.stage.power_on(fault.old)
         self.assert_encrypted()
 
+    def step_a_rebuild_keeps_the_certificate_and_the_audit_records(self):
+        audit = f"{database.DATADIR}/pg_audit"
+        standby, = set(self.stage.names) - {self.stage.need_primary()}
+        for node in self.stage.names:
+            self.lab.exec_(node, "sh", "-ec", f"mkdir -p {audit}; touch {audit}/of-{node}",
+                           user=database.OWNER, check=True)
+        self.gaussha(standby, "rebuild", standby)
+        self.assertEqual(self.lab.exec_(standby, "sh", "-c", f"cd {audit}; ls of-*").stdout, f"of-{standby}\n")
+        self.assert_encrypted()
+
     def step_a_new_node_takes_over(self):
         new_hosts.prepare(self.lab, ["n3"])
         self.stage.gaussha("n2", "add", f"n3={address('n3')}", "--apply", "--yes")
