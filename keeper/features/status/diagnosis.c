@@ -78,7 +78,7 @@ find_unsafe_failover(const struct database *database, struct moment now,
 		finding = findings_raise_on(findings, FINDING_NO_PRIMARY, "",
 		    "there is no primary: %s: %s", database->name, why.text);
 	findings_set_remedy(finding,
-	    "gaussha status; crm_mon -1 shows why a database does not run");
+	    "gaussha status; crm_mon -1   # shows why a database does not run");
 }
 
 /*
