@@ -73,7 +73,7 @@ act(void *state, const struct driver_step *step, struct why *why)
 	char caller[104], origin[128];
 
 	inquiry_describe_caller("accept", caller, sizeof(caller));
-	snprintf(origin, sizeof(origin), _("%s, %s"), day, caller);
+	snprintf(origin, sizeof(origin), "%s, %s", day, caller);
 	return acceptances_store(arguments->operands[step->target],
 	    arguments->undo ? NULL : origin, why);
 }
