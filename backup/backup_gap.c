@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "backup/backup_gap.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -11,41 +10,87 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backup/backup_host.h"
 #include "cli/terminal/output.h"
 #include "gauss/files/small_file.h"
-#include "gauss/instance.h"
-#include "gauss/owner.h"
-#include "gauss/wal/wal_verify.h"
+#include "gauss/wal/wal_records.h"
 
 /*
  * A file's header, and that of its first record, which has a checksum and the
  * position of the preceding record.
  */
 #define HEAD_BYTES 72
-#define PATH_SIZE  (PATH_MAX + 64)
 
 struct gap_source {
 	const struct instance *owner;
 	const char *archive;
-	char own[PATH_MAX + 16]; /* pg_xlog */
+	const char *own; /* pg_xlog */
 };
+
+static bool
+is_intact(const struct wal_record *record, void *context)
+{
+	(void)context;
+	return record->is_intact;
+}
+
+/* Returns the number of pages that were read. */
+static unsigned
+verify_file(const char *directory, struct archived_file *file)
+{
+	const int fd = small_file_open_regular(directory, file->name);
+	struct wal_reader reader = { .checks_all = true };
+
+	if (fd < 0)
+		return 0;
+	file->is_damaged =
+	    !wal_records_add_file(&reader, fd, file->begin, is_intact, NULL);
+	close(fd);
+	return reader.npages;
+}
+
+static int
+compare_newest_first(const void *a, const void *b)
+{
+	const time_t one = (*(struct archived_file *const *)a)->time;
+	const time_t other = (*(struct archived_file *const *)b)->time;
+
+	return (one < other) - (one > other);
+}
+
+/* The listing gives no time to a file that the caller does not need. */
+void
+backup_gap_verify(const struct instance *owner, const char *directory,
+    unsigned limit_mb, struct archived_wal *archive)
+{
+	g_autoptr(OwnerRights) rights = backup_as_owner(owner, NULL);
+	g_autoptr(GPtrArray) files = g_ptr_array_new();
+	int64_t left = ((int64_t)limit_mb << 20) / WAL_PAGE_BYTES;
+
+	for (size_t i = 0; i < archive->n && rights != NULL; i++) {
+		struct archived_file *file = &archive->files[i];
+
+		if (file->time != 0 && !file->is_damaged &&
+		    strlen(file->name) == WAL_ARCHIVE_NAME_MAX - 1)
+			g_ptr_array_add(files, file);
+	}
+	g_ptr_array_sort(files, compare_newest_first);
+	for (unsigned i = 0; i < files->len && left > 0; i++)
+		left -= verify_file(directory, files->pdata[i]);
+}
 
 /* Returns the position of the first file in pg_xlog, or 0. */
 static struct lsn
 find_own_first(const struct gap_source *source)
 {
-	struct lsn first = { 0 }, begin;
-	const struct dirent *entry;
-	DIR *files = opendir(source->own);
+	g_auto(GStrv) names = backup_directory_names(NULL, source->own);
+	struct lsn begin;
 
-	if (files == NULL)
-		return first;
-	while ((entry = readdir(files)) != NULL)
-		if (wal_archive_parse_name(entry->d_name, "", &begin) &&
-		    (first.bytes == 0 || lsn_cmp(begin, first) < 0))
-			first = begin;
-	closedir(files);
-	return first;
+	for (char **name = names; name != NULL && *name != NULL; name++)
+		if (wal_archive_parse_name(*name, "", &begin) &&
+		    begin.bytes != 0)
+			return begin;
+	return (struct lsn){ 0 };
 }
 
 /*
@@ -93,16 +138,14 @@ static bool
 copy_file(const struct gap_source *source, struct lsn begin, time_t time)
 {
 	char name[WAL_ARCHIVE_NAME_MAX];
-	char path[PATH_SIZE], copy[PATH_SIZE];
-	bool ok;
-	int fd;
+	g_autofree char *path = g_build_filename(
+	    source->archive, wal_archive_name(begin, name), NULL);
+	g_autofree char *copy =
+	    g_strdup_printf("%s/.%s.XXXXXX", source->archive, name);
+	const int fd = mkostemp(copy, O_CLOEXEC);
+	const bool ok = fd >= 0 && write_copy(source, name, fd, time) &&
+			rename(copy, path) == 0;
 
-	(void)wal_archive_name(begin, name);
-	snprintf(path, sizeof(path), "%s/%s", source->archive, name);
-	snprintf(copy, sizeof(copy), "%s/.%s.XXXXXX", source->archive, name);
-	fd = mkostemp(copy, O_CLOEXEC);
-	ok = fd >= 0 && write_copy(source, name, fd, time) &&
-	     rename(copy, path) == 0;
 	if (ok)
 		output_line_format(stdout,
 		    "The WAL file %s was missing or damaged in the archive, and is copied from this node.",
@@ -161,25 +204,17 @@ bool
 backup_gap_fill(
     const struct instance *owner, const char *archive, unsigned verify_mb)
 {
-	struct gap_source source = { owner, archive, "" };
-	struct archived_wal files = { 0 };
-	bool has_copied = false;
-	struct owner_euid saved;
-	struct lsn first;
+	g_autoptr(OwnerRights) rights = backup_as_owner(owner, NULL);
+	g_autofree char *own =
+	    g_build_filename(owner->datadir, "pg_xlog", NULL);
+	const struct gap_source source = { owner, archive, own };
+	const struct lsn first =
+	    rights != NULL ? find_own_first(&source) : (struct lsn){ 0 };
+	g_auto(ArchivedWal) files = { 0 };
 
-	snprintf(source.own, sizeof(source.own), "%s/pg_xlog", owner->datadir);
-	if (!owner_euid_switch(owner, &saved))
-		return false;
-	first = find_own_first(&source);
-	owner_euid_restore(&saved);
 	if (first.bytes == 0 ||
 	    !wal_archived_read_from(owner, archive, first, &files))
 		return false;
-	wal_verify_archive(owner, archive, verify_mb, &files);
-	if (owner_euid_switch(owner, &saved)) {
-		has_copied = fill_all(&source, &files);
-		owner_euid_restore(&saved);
-	}
-	wal_archived_done(&files);
-	return has_copied;
+	backup_gap_verify(owner, archive, verify_mb, &files);
+	return fill_all(&source, &files);
 }

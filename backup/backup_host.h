@@ -9,6 +9,7 @@
 #include <glib.h>
 #include <stdio.h>
 
+#include "backup/wal_archived.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
@@ -48,6 +49,9 @@ typedef FILE BackupStream;
 BackupStream *backup_file_open(
     const struct instance *owner, const char *directory, const char *name);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(BackupStream, fclose)
+
+typedef struct archived_wal ArchivedWal;
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(ArchivedWal, wal_archived_done)
 
 struct backup_disk {
 	dev_t device;

@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "backup/backup_list.h"
 
+#include <glib.h>
 #include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/param.h>
 #include <time.h>
 
 #include "backup/decide_span.h"
+#include "backup/wal_archived.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
-#include "gauss/wal/wal_files.h"
+#include "cli/times.h"
 #include "lib/json.h"
 #include "lib/translate.h"
 
-#define TIME_MAX 40
+#define TIME_MAX TIMES_TEXT_MAX
 #define MB       (INT64_C(1024) * 1024)
 /*
  * The buffer space for the JSON of the configuration, of one backup, or of one
@@ -74,17 +74,7 @@ next_span(const struct backup_listing *listing, struct backup_span *span)
 static const char *
 time_text(int64_t seconds, char buf[TIME_MAX])
 {
-	time_t time = (time_t)seconds;
-	struct tm tm;
-	size_t n = seconds == 0 || localtime_r(&time, &tm) == NULL
-		       ? 0
-		       : strftime(buf, TIME_MAX, "%Y-%m-%d %H:%M:%S%z", &tm);
-
-	if (n == 0)
-		return "-";
-	if (strcmp(buf + n - 2, "00") == 0)
-		buf[n - 2] = '\0';
-	return buf;
+	return seconds != 0 ? times_seconds(seconds, buf) : "-";
 }
 
 static const char *
@@ -335,13 +325,11 @@ print_json(
 	struct backup_span span = { 0 };
 	size_t size = (listing->facts->catalog.n + 1) * JSON_PART_MAX;
 	struct json json;
-	char *text;
+	g_autofree char *text = NULL;
 
 	while (next_span(listing, &span))
 		size += JSON_PART_MAX;
-	text = malloc(size);
-	if (text == NULL)
-		return false;
+	text = g_malloc(size);
 	json = json_begin(text, size);
 	json_open(&json, NULL, '{');
 	json_text(&json, "database", database);
@@ -349,7 +337,6 @@ print_json(
 	json_close(&json, '}');
 	if (json.ok)
 		fprintf(out, "%s\n", text);
-	free(text);
 	return json.ok;
 }
 

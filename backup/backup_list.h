@@ -14,9 +14,7 @@
 struct archived_wal;
 struct wal_ends;
 
-/*
- * Prints the output of gaussha backup list. Returns false if memory is short.
- */
+/* Prints the output of gaussha backup list. Fails if the JSON does not fit. */
 bool backup_list_print(const char *database, const struct backup_facts *facts,
     const struct archived_wal *archive, const struct wal_ends *ends,
     bool as_json, FILE *out);

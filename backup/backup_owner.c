@@ -1,28 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "backup/backup_owner.h"
 
-#include <errno.h>
-#include <glob.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <time.h>
 
+#include "backup/backup_host.h"
 #include "backup/backup_storage.h"
 #include "gauss/files/small_file.h"
-#include "gauss/owner.h"
 #include "lib/own_files.h"
-#include "lib/text.h"
-#include "lib/why.h"
+#include "lib/tree.h"
 #include "protocol/storage_claim.h"
 
 static bool
-is_same_directory(const struct instance *instance, const char *path)
+is_of(const struct instance *instance, const struct storage_permit *permit)
 {
-	struct stat own, other;
+	g_autoptr(OwnerRights) rights = backup_as_owner(instance, NULL);
 
-	return owner_file_stat(instance, instance->datadir, &own) == 0 &&
-	       owner_file_stat(instance, path, &other) == 0 &&
-	       own.st_dev == other.st_dev && own.st_ino == other.st_ino;
+	return rights != NULL &&
+	       tree_is_same(permit->datadir, instance->datadir);
 }
 
 /*
@@ -37,24 +32,19 @@ find_permit(const struct instance *instance, struct storage_permit *ret_permit)
 	char text[STORAGE_PERMIT_TEXT_MAX];
 	struct storage_permit permit;
 	bool is_found = false;
-	glob_t files = { 0 };
+	g_auto(GStrv) names = backup_directory_names(NULL, OWN_DIRECTORY_RUN);
 
-	(void)glob(
-	    OWN_DIRECTORY_RUN "/*" STORAGE_PERMIT_SUFFIX, 0, NULL, &files);
-	for (size_t i = 0; i < files.gl_pathc; i++)
-		if (small_file_read(OWN_DIRECTORY_RUN,
-			strrchr(files.gl_pathv[i], '/') + 1, text,
-			sizeof(text)) > 0 &&
+	for (char **name = names; name != NULL && *name != NULL; name++) {
+		if (g_str_has_suffix(*name, STORAGE_PERMIT_SUFFIX) &&
+		    small_file_read(
+			OWN_DIRECTORY_RUN, *name, text, sizeof(text)) > 0 &&
 		    storage_permit_parse(text, &permit) &&
-		    (permit.datadir[0] == '\0'
-			    ? !is_found
-			    : strcmp(permit.datadir, instance->datadir) == 0 ||
-				  is_same_directory(
-				      instance, permit.datadir))) {
+		    (permit.datadir[0] == '\0' ? !is_found
+					       : is_of(instance, &permit))) {
 			*ret_permit = permit;
 			is_found = true;
 		}
-	globfree(&files);
+	}
 	return is_found;
 }
 
@@ -62,15 +52,9 @@ static bool
 read_claim(const struct instance *instance, const char *archive,
     struct storage_claim *ret_claim, struct why *why)
 {
-	struct owner_euid saved;
-	bool ok;
+	g_autoptr(OwnerRights) rights = backup_as_owner(instance, why);
 
-	if (!owner_euid_switch(instance, &saved))
-		return why_fail(why, "cannot act as %s: %s", instance->owner,
-		    strerror(errno));
-	ok = storage_claim_read(archive, ret_claim, why);
-	owner_euid_restore(&saved);
-	return ok;
+	return rights != NULL && storage_claim_read(archive, ret_claim, why);
 }
 
 static bool
@@ -116,7 +100,6 @@ bool
 backup_owner_is_here(
     const struct instance *instance, const char *archive, struct why *why)
 {
-	static struct backup_storage storage;
 	struct backup_archiving archiving;
 	struct storage_claim claim;
 
@@ -124,10 +107,9 @@ backup_owner_is_here(
 		return false;
 	if (claim.exists)
 		return accepts(instance, archive, &claim, why);
-	storage.owner = *instance;
-	TEXT_COPY(storage.place.archive, archive);
-	return backup_storage_read_archiving(&storage, &archiving, why) &&
-	       (archiving.is_here ||
+	return backup_archiving_read(instance, NULL, &archiving, why) &&
+	       ((archiving.is_on &&
+		    strcmp(archiving.directory, archive) == 0) ||
 		   why_fail(
 		       why, "this cluster does not archive into %s", archive));
 }
@@ -137,13 +119,10 @@ backup_owner_claim(
     const struct instance *instance, const char *archive, struct why *why)
 {
 	struct storage_permit permit;
-	struct owner_euid saved;
-	bool ok;
+	const bool is_primary =
+	    find_permit(instance, &permit) && permit.is_primary;
+	g_autoptr(OwnerRights) rights = backup_as_owner(instance, NULL);
 
-	if (!find_permit(instance, &permit) || !permit.is_primary ||
-	    !owner_euid_switch(instance, &saved))
-		return true;
-	ok = storage_claim_attend(archive, &permit, why);
-	owner_euid_restore(&saved);
-	return ok;
+	return !is_primary || rights == NULL ||
+	       storage_claim_attend(archive, &permit, why);
 }

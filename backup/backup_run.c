@@ -13,6 +13,7 @@
 #include "backup/backup_owner.h"
 #include "backup/decide_job.h"
 #include "backup/decide_span.h"
+#include "backup/wal_archived.h"
 #include "cli/admin/command_run.h"
 #include "cli/cluster/cib.h"
 #include "cli/cluster/selection.h"
@@ -21,8 +22,6 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "gauss/settings/conf_file.h"
-#include "gauss/wal/wal_history.h"
-#include "gauss/wal/wal_verify.h"
 #include "lib/run.h"
 #include "lib/text.h"
 
@@ -159,7 +158,7 @@ observe_archive(struct backup_run *run, struct why *why)
 	const char *directory = run->storage.place.archive;
 	struct backup_facts *facts = &run->facts;
 	const struct backup *newest = decide_backup_newest(facts);
-	struct archived_wal archive;
+	g_auto(ArchivedWal) archive = { 0 };
 	const struct choice_facts choice = { .archive = &archive,
 		.last_restore_s = facts->restored_s };
 
@@ -170,14 +169,13 @@ observe_archive(struct backup_run *run, struct why *why)
 	if (!wal_archived_read_from(
 		&run->storage.owner, directory, newest->stop_lsn, &archive))
 		return why_fail(why, "%s cannot be read", directory);
-	wal_verify_archive(
-	    &run->storage.owner, directory, WAL_VERIFY_BRIEF_MB, &archive);
+	backup_gap_verify(
+	    &run->storage.owner, directory, BACKUP_VERIFY_BRIEF_MB, &archive);
 	facts->promotion = wal_history_start(&archive, INT64_MAX);
 	if (facts->promotion.term == 0 ||
 	    facts->promotion.time <= facts->restored_s)
 		facts->promotion = (struct archived_file){ 0 };
 	facts->gap = decide_span_gap(&choice, newest);
-	wal_archived_done(&archive);
 	return true;
 }
 
@@ -212,7 +210,7 @@ backup_run_close_gap(struct backup_run *run, struct why *why)
 {
 	return run->facts.gap.nmissing == 0 ||
 	       !backup_gap_fill(&run->storage.owner, run->storage.place.archive,
-		   WAL_VERIFY_BRIEF_MB) ||
+		   BACKUP_VERIFY_BRIEF_MB) ||
 	       observe_archive(run, why);
 }
 

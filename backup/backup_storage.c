@@ -9,16 +9,16 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/random.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "backup/backup_host.h"
 #include "backup/decide_backup.h"
 #include "cli/cluster/cib.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/small_file.h"
-#include "gauss/owner.h"
+#include "gauss/markers/last_run.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/shutdown.h"
 #include "gauss/settings/conf_file.h"
@@ -26,7 +26,6 @@
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/tree.h"
-#include "lib/why.h"
 #include "protocol/files.h"
 #include "protocol/storage_claim.h"
 
@@ -35,24 +34,8 @@
  * deleted. gs_probackup ignores hidden directories.
  */
 #define DISCARDED  STORAGE_PREFIX_DELETED
-#define PATH_SIZE  (BACKUP_PATH_MAX + NAME_MAX + 2)
 #define PROGRAM_MS 60000
 #define WAL_DIGITS (WAL_ARCHIVE_NAME_MAX - 1)
-
-static bool
-become(
-    const struct instance *owner, struct owner_euid *ret_saved, struct why *why)
-{
-	return owner_euid_switch(owner, ret_saved) ||
-	       why_fail(
-		   why, "cannot act as %s: %s", owner->owner, strerror(errno));
-}
-
-static bool
-begins_with(const char *text, const char *prefix)
-{
-	return strncmp(text, prefix, strlen(prefix)) == 0;
-}
 
 bool
 backup_storage_identify(struct backup_storage *storage, struct why *why)
@@ -93,7 +76,7 @@ backup_storage_archive_command(
 }
 
 bool
-backup_storage_read_archiving(const struct backup_storage *storage,
+backup_archiving_read(const struct instance *owner, const char *resource,
     struct backup_archiving *ret_archiving, struct why *why)
 {
 	enum { MODE, COMMAND, DEST, TIMEOUT, COUNT };
@@ -103,41 +86,58 @@ backup_storage_read_archiving(const struct backup_storage *storage,
 		[DEST] = { .name = "archive_dest" },
 		[TIMEOUT] = { .name = "archive_timeout" },
 	};
-	const char *command = settings[COMMAND].value;
-	char wanted[BACKUP_COMMAND_MAX], directory[PATH_MAX] = "";
+	const char *command = settings[COMMAND].value,
+		   *dest = settings[DEST].value;
 	struct backup_archiving *archiving = ret_archiving;
+	static char text[CONF_FILE_MAX];
 	double timeout_s;
 
-	if (!conf_file_read(
-		&storage->owner, "postgresql.conf", settings, COUNT, why))
+	if (resource != NULL ? last_run_file(resource, "postgresql.conf", text,
+				   sizeof(text)) < 0
+			     : !conf_file_read(owner, "postgresql.conf",
+				   settings, COUNT, why))
 		return false;
-	*archiving = (struct backup_archiving){
-		.has_dest = settings[DEST].value[0] != '\0',
-	};
+	if (resource != NULL)
+		conf_file_parse(text, settings, COUNT);
+	*archiving = (struct backup_archiving){ .is_on = conf_value_is_on(
+						    settings[MODE].value),
+		.has_dest = dest[0] != '\0' };
 	if (conf_value_integer(settings[TIMEOUT].value, "s", &timeout_s))
 		archiving->timeout_s = (int64_t)timeout_s;
-	if (!conf_value_is_on(settings[MODE].value))
-		return true;
-	snprintf(archiving->present, BACKUP_COMMAND_MAX, "%.500s",
-	    archiving->has_dest ? settings[DEST].value : command);
-	(void)wal_archived_destination(
-	    settings[DEST].value, command, directory);
-	if (begins_with(archiving->present, STORAGE_COMMAND_BEGIN))
-		archiving->identifier =
-		    strtoull(archiving->present + strlen(STORAGE_COMMAND_BEGIN),
-			NULL, 10);
-	backup_storage_archive_command(storage, wanted);
-	archiving->is_here = strcmp(directory, storage->place.archive) == 0;
-	archiving->is_as_set_up = strcmp(archiving->present, wanted) == 0;
+	if (dest[0] == '/')
+		TEXT_COPY(archiving->directory, dest);
+	else if (!archiving->has_dest)
+		(void)wal_archived_directory(command, archiving->directory);
+	if (archiving->is_on)
+		g_strlcpy(archiving->present,
+		    archiving->has_dest ? dest : command, BACKUP_COMMAND_MAX);
+	(void)sscanf(archiving->present, STORAGE_COMMAND_BEGIN "%20" SCNu64,
+	    &archiving->identifier);
 	return true;
 }
 
-static const char *
-mark_name(const struct backup_storage *storage, char ret_name[64])
+bool
+backup_storage_read_archiving(const struct backup_storage *storage,
+    struct backup_archiving *ret_archiving, struct why *why)
 {
-	snprintf(
-	    ret_name, 64, WAL_ARCHIVED_MARK "%" PRIu64, storage->identifier);
-	return ret_name;
+	char wanted[BACKUP_COMMAND_MAX];
+
+	if (!backup_archiving_read(&storage->owner, NULL, ret_archiving, why))
+		return false;
+	backup_storage_archive_command(storage, wanted);
+	ret_archiving->is_here =
+	    ret_archiving->is_on &&
+	    strcmp(ret_archiving->directory, storage->place.archive) == 0;
+	ret_archiving->is_as_set_up =
+	    strcmp(ret_archiving->present, wanted) == 0;
+	return true;
+}
+
+static char *
+mark_name(const struct backup_storage *storage)
+{
+	return g_strdup_printf(
+	    WAL_ARCHIVED_MARK "%" PRIu64, storage->identifier);
 }
 
 static bool
@@ -150,34 +150,24 @@ bool
 backup_storage_read_mark(const struct backup_storage *storage,
     enum backup_mark *ret_mark, struct why *why)
 {
-	struct owner_euid saved;
-	struct dirent **entries = NULL;
-	char ours[64];
-	int n, error;
+	g_autofree char *ours = mark_name(storage);
+	g_auto(GStrv) names =
+	    backup_directory_names(&storage->owner, storage->place.archive);
 
-	if (!become(&storage->owner, &saved, why))
-		return false;
-	n = scandir(storage->place.archive, &entries, NULL, NULL);
-	error = errno;
-	owner_euid_restore(&saved);
 	*ret_mark = BACKUP_MARK_NONE;
-	for (int i = 0; i < n; i++) {
-		const char *name = entries[i]->d_name;
-		enum backup_mark mark =
-		    is_wal(name) ? BACKUP_MARK_UNKNOWN_WAL : BACKUP_MARK_NONE;
-
-		if (begins_with(name, WAL_ARCHIVED_MARK))
-			mark = strcmp(name, mark_name(storage, ours)) == 0
-				   ? BACKUP_MARK_OURS
-				   : BACKUP_MARK_FOREIGN;
-		if (mark > *ret_mark)
-			*ret_mark = mark;
-		free(entries[i]);
-	}
-	free(entries);
-	return n >= 0 || error == ENOENT ||
-	       why_fail(why, "%s cannot read %s: %s", storage->owner.owner,
-		   storage->place.archive, strerror(error));
+	if (names == NULL)
+		return errno == ENOENT ||
+		       why_fail(why, "%s cannot read %s: %s",
+			   storage->owner.owner, storage->place.archive,
+			   strerror(errno));
+	for (char **name = names; *name != NULL; name++)
+		if (g_str_has_prefix(*name, WAL_ARCHIVED_MARK))
+			*ret_mark = MAX(*ret_mark, strcmp(*name, ours) == 0
+						       ? BACKUP_MARK_OURS
+						       : BACKUP_MARK_FOREIGN);
+		else if (is_wal(*name))
+			*ret_mark = MAX(*ret_mark, BACKUP_MARK_UNKNOWN_WAL);
+	return true;
 }
 
 /*
@@ -187,13 +177,13 @@ backup_storage_read_mark(const struct backup_storage *storage,
 static bool
 make_directory(const struct instance *owner, const char *path, struct why *why)
 {
-	struct owner_euid saved;
+	OwnerRights *rights = backup_as_owner(owner, why);
 	int error;
 
-	if (!become(owner, &saved, why))
+	if (rights == NULL)
 		return false;
 	error = mkdir(path, S_IRWXU) == 0 || errno == EEXIST ? 0 : errno;
-	owner_euid_restore(&saved);
+	backup_as_caller(rights);
 	if (error == 0 || (error == EACCES && owner_directory_make_as_root(path,
 						  owner->uid, owner->gid) == 0))
 		return true;
@@ -205,17 +195,15 @@ make_directory(const struct instance *owner, const char *path, struct why *why)
 static bool
 write_mark(const struct backup_storage *storage, struct why *why)
 {
-	struct owner_euid saved;
-	char name[64];
-	int result;
+	g_autoptr(OwnerRights) rights = backup_as_owner(&storage->owner, NULL);
+	g_autofree char *name = mark_name(storage);
+	const int error =
+	    rights != NULL
+		? small_file_write(storage->place.archive, name, "", 0)
+		: -errno;
 
-	if (!become(&storage->owner, &saved, why))
-		return false;
-	result = small_file_write(
-	    storage->place.archive, mark_name(storage, name), "", 0);
-	owner_euid_restore(&saved);
-	return result == 0 || why_fail(why, "cannot write in %s: %s",
-				  storage->place.archive, strerror(-result));
+	return error == 0 || why_fail(why, "cannot write in %s: %s",
+				 storage->place.archive, strerror(-error));
 }
 
 /*
@@ -229,18 +217,18 @@ add_instance(const struct backup_storage *storage, struct why *why)
 	const char *argv[] = { "gs_probackup", "add-instance", "-B",
 		place->catalog, "--instance", place->instance, "-D",
 		storage->owner.datadir, NULL };
-	char program[OWNER_RUN_PROGRAM_MAX], path[PATH_SIZE];
-	struct owner_euid saved;
-	static struct run tool;
+	g_autofree char *wal =
+	    g_build_filename(place->catalog, "wal", place->instance, NULL);
+	OwnerRights *rights = backup_as_owner(&storage->owner, why);
+	char program[OWNER_RUN_PROGRAM_MAX];
+	struct run tool;
 
-	if (!become(&storage->owner, &saved, why))
+	if (rights == NULL)
 		return false;
 	(void)small_file_remove(place->backups, "pg_probackup.conf.tmp");
 	(void)rmdir(place->backups);
-	snprintf(
-	    path, sizeof(path), "%s/wal/%s", place->catalog, place->instance);
-	(void)rmdir(path);
-	owner_euid_restore(&saved);
+	(void)rmdir(wal);
+	backup_as_caller(rights);
 	owner_run_prepare(&storage->owner, argv,
 	    moment_after(moment_now(), PROGRAM_MS), program, &tool);
 	return run(&tool, why);
@@ -255,19 +243,17 @@ backup_storage_prepare(const struct backup_storage *storage, struct why *why)
 {
 	const struct backup_place *place = &storage->place;
 	const struct instance *owner = &storage->owner;
-	char backups[PATH_SIZE], wal[PATH_SIZE], conf[PATH_SIZE];
-	struct stat st;
+	g_autofree char *backups = g_path_get_dirname(place->backups);
+	g_autofree char *wal = g_strconcat(place->catalog, "/wal", NULL);
+	g_autofree char *conf =
+	    g_strconcat(place->backups, "/pg_probackup.conf", NULL);
 
-	snprintf(backups, sizeof(backups), "%s/backups", place->catalog);
-	snprintf(wal, sizeof(wal), "%s/wal", place->catalog);
-	snprintf(conf, sizeof(conf), "%s/pg_probackup.conf", place->backups);
 	return make_directory(owner, place->archive, why) &&
 	       write_mark(storage, why) &&
 	       make_directory(owner, place->catalog, why) &&
 	       make_directory(owner, backups, why) &&
 	       make_directory(owner, wal, why) &&
-	       (owner_file_stat(owner, conf, &st) == 0 ||
-		   add_instance(storage, why));
+	       (owner_file_exists(owner, conf) || add_instance(storage, why));
 }
 
 /*
@@ -318,13 +304,12 @@ check_as_owner(const struct instance *owner, const void *argument,
 	const struct backup_storage *storage = argument;
 	const char *const directories[] = { storage->place.archive,
 		storage->place.backups };
-	char path[PATH_SIZE], name[64];
+	g_autofree char *name = mark_name(storage);
+	g_autofree char *path = g_build_filename(directories[0], name, NULL);
 
 	(void)deadline;
 	for (size_t i = 0; i < 2; i++)
 		reach_server(directories[i]);
-	snprintf(path, sizeof(path), "%s/%s", storage->place.archive,
-	    mark_name(storage, name));
 	if (access(path, F_OK) != 0 && errno == ENOENT) {
 		why_set(ret_why,
 		    "%s is not this database's archive: is the storage mounted?",
@@ -387,26 +372,22 @@ static bool
 is_tree_exposed(const struct instance *owner, const char *path, unsigned depth,
     struct why *why)
 {
-	const struct dirent *entry;
-	char below[PATH_MAX];
-	bool is_exposed;
-	DIR *directory;
+	g_auto(GStrv) names = NULL;
 	struct stat st;
 
 	if (lstat(path, &st) != 0)
 		return false;
-	is_exposed = is_entry_exposed(owner, path, &st, why);
-	if (depth == 0 || !S_ISDIR(st.st_mode) ||
-	    (directory = opendir(path)) == NULL)
-		return is_exposed;
-	while (!is_exposed && (entry = readdir(directory)) != NULL)
-		is_exposed = strcmp(entry->d_name, ".") != 0 &&
-			     strcmp(entry->d_name, "..") != 0 &&
-			     (size_t)snprintf(below, sizeof(below), "%s/%s",
-				 path, entry->d_name) < sizeof(below) &&
-			     is_tree_exposed(owner, below, depth - 1, why);
-	closedir(directory);
-	return is_exposed;
+	if (is_entry_exposed(owner, path, &st, why))
+		return true;
+	if (depth > 0 && S_ISDIR(st.st_mode))
+		names = backup_directory_names(NULL, path);
+	for (char **name = names; name != NULL && *name != NULL; name++) {
+		g_autofree char *below = g_build_filename(path, *name, NULL);
+
+		if (is_tree_exposed(owner, below, depth - 1, why))
+			return true;
+	}
+	return false;
 }
 
 /*
@@ -418,22 +399,15 @@ bool
 backup_storage_is_exposed(
     const struct instance *owner, const char *archive, struct why *why)
 {
-	int n = (int)(strrchr(archive, '/') - archive);
-	char top[PATH_MAX], catalog[PATH_MAX];
-	struct owner_euid saved;
-	bool is_exposed;
+	g_autoptr(OwnerRights) rights = backup_as_owner(owner, NULL);
+	g_autofree char *top = g_path_get_dirname(archive);
+	g_autofree char *catalog = g_build_filename(top, "backup", NULL);
 	struct stat st;
 
-	snprintf(top, sizeof(top), "%.*s", n > 0 ? n : 1, archive);
-	snprintf(catalog, sizeof(catalog), "%.*s/backup", n, archive);
-	if (!become(owner, &saved, NULL))
-		return false;
-	is_exposed =
-	    (stat(top, &st) == 0 && is_entry_exposed(owner, top, &st, why)) ||
-	    is_tree_exposed(owner, catalog, 4, why) ||
-	    is_tree_exposed(owner, archive, 1, why);
-	owner_euid_restore(&saved);
-	return is_exposed;
+	return rights != NULL && ((stat(top, &st) == 0 &&
+				      is_entry_exposed(owner, top, &st, why)) ||
+				     is_tree_exposed(owner, catalog, 4, why) ||
+				     is_tree_exposed(owner, archive, 1, why));
 }
 
 /*
@@ -489,9 +463,8 @@ backup_storage_suits_mount(const char *table, const char *path, struct why *why)
 		if (strcmp(entry.mnt_dir, mount) != 0)
 			continue;
 		found = NULL;
-		for (size_t i = 0; i < sizeof(options) / sizeof(options[0]);
-		     i++)
-			if (begins_with(entry.mnt_type, "nfs") &&
+		for (size_t i = 0; i < G_N_ELEMENTS(options); i++)
+			if (g_str_has_prefix(entry.mnt_type, "nfs") &&
 			    hasmntopt(&entry, options[i]) != NULL)
 				found = options[i];
 	}
@@ -507,15 +480,12 @@ backup_trial_begin(const struct instance *owner, const char *directory,
     char ret_trial[BACKUP_TRIAL_MAX], struct why *why)
 {
 	int n = (int)strlen(directory);
-	uint64_t number;
 	struct stat st;
 
-	if (getrandom(&number, sizeof(number), 0) != sizeof(number))
-		return why_fail(why, "no random number: %s", strerror(errno));
 	if (owner_file_stat(owner, directory, &st) == -ENOENT)
 		n = (int)(strrchr(directory, '/') - directory);
-	snprintf(ret_trial, BACKUP_TRIAL_MAX, "%.*s" BACKUP_TRIAL "%" PRIx64, n,
-	    directory, number);
+	snprintf(ret_trial, BACKUP_TRIAL_MAX, "%.*s" BACKUP_TRIAL "%08x%08x", n,
+	    directory, g_random_int(), g_random_int());
 	return make_directory(owner, ret_trial, why);
 }
 
@@ -524,14 +494,14 @@ backup_trial_join(
     const struct instance *owner, const char *trial, struct why *why)
 {
 	const char *name = strstr(trial, BACKUP_TRIAL);
-	char path[BACKUP_TRIAL_MAX + 8], resolved[PATH_MAX];
-	struct owner_euid saved;
+	g_autofree char *path = g_strconcat(trial, "/XXXXXX", NULL);
+	g_autoptr(OwnerRights) rights = backup_as_owner(owner, why);
+	char resolved[PATH_MAX];
 	int fd, error = 0;
 
 	if (name == NULL || strlen(trial) >= BACKUP_TRIAL_MAX)
 		return why_fail(why, "this is not the directory of a trial");
-	snprintf(path, sizeof(path), "%s/XXXXXX", trial);
-	if (!become(owner, &saved, why))
+	if (rights == NULL)
 		return false;
 	fd = mkostemp(path, O_CLOEXEC);
 	if (fd < 0 || write(fd, "\n", 1) != 1 || fsync(fd) != 0)
@@ -539,7 +509,6 @@ backup_trial_join(
 	if (fd >= 0)
 		close(fd);
 	file_system_resolve(trial, resolved, sizeof(resolved));
-	owner_euid_restore(&saved);
 	if (error == ENOENT)
 		return why_fail(why,
 		    "%.*s is not the same directory as on the other node: mount the shared storage there",
@@ -552,21 +521,11 @@ backup_trial_join(
 	    strerror(error));
 }
 
+/* If the owner cannot remove the directory, then root has created it. */
 void
 backup_trial_end(const struct instance *owner, const char *trial)
 {
-	struct owner_euid saved;
-	bool is_removed;
-
-	if (!become(owner, &saved, NULL))
-		return;
-	is_removed = tree_empty(trial) == 0 && rmdir(trial) == 0;
-	owner_euid_restore(&saved);
-	/*
-	 * If the database's owner cannot remove the directory, then root has
-	 * created it, and root must remove it.
-	 */
-	if (!is_removed)
+	if (!backup_tree_remove(owner, trial, NULL))
 		(void)rmdir(trial);
 }
 
@@ -586,11 +545,9 @@ open_directory(const struct backup_place *place, const char *path,
     struct directory *ret_directory, struct why *why)
 {
 	int n = (int)(strrchr(place->archive, '/') - place->archive) + 1;
-	char top[BACKUP_PATH_MAX];
-	int fd;
+	g_autofree char *top = g_strndup(path, (size_t)n);
+	const int fd = tree_open(top, path + n);
 
-	snprintf(top, sizeof(top), "%.*s", n, path);
-	fd = tree_open(top, path + n);
 	*ret_directory = (struct directory){ path, fd };
 	if (fd == -ENOTDIR)
 		return why_fail(why,
@@ -615,15 +572,14 @@ discard_backups(const struct directory *directory, struct backup_facts *facts,
     struct why *why)
 {
 	struct backup_catalog *catalog = &facts->catalog;
-	char discarded[NAME_MAX + 1];
 
 	for (size_t i = catalog->n; i-- > 0;) {
 		struct backup *backup = &catalog->backups[i];
+		g_autofree char *discarded =
+		    g_strconcat(DISCARDED, backup->id, NULL);
 
 		if (!decide_backup_deletes(facts, backup))
 			continue;
-		snprintf(
-		    discarded, sizeof(discarded), DISCARDED "%s", backup->id);
 		if (renameat(directory->fd, backup->id, directory->fd,
 			discarded) != 0)
 			return why_fail(why, "%.300s/%s cannot be deleted: %s",
@@ -633,24 +589,6 @@ discard_backups(const struct directory *directory, struct backup_facts *facts,
 	return fsync(directory->fd) == 0 || errno == EINVAL ||
 	       why_fail(why, "%s cannot be synced: %s", directory->path,
 		   strerror(errno));
-}
-
-static void
-forget_discarded(struct backup_catalog *catalog)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < catalog->n; i++)
-		if (!catalog->backups[i].is_discarded)
-			catalog->backups[n++] = catalog->backups[i];
-	catalog->n = n;
-}
-
-static bool
-is_discarded(const char *name, const char *limit)
-{
-	(void)limit;
-	return begins_with(name, DISCARDED);
 }
 
 /*
@@ -667,47 +605,50 @@ is_wal_before(const char *name, const char *limit)
 }
 
 /*
- * Deletes the matching entries in the order of their names, so that an
- * interruption leaves no gap in the WAL archive.
+ * Deletes the WAL before "limit", or the discarded backups if that is NULL. In
+ * the order of the names, an interruption leaves no gap in the WAL archive.
  */
 static bool
-remove_entries(const struct directory *directory,
-    bool (*matches)(const char *name, const char *limit), const char *limit,
-    struct why *why)
+remove_entries(
+    const struct directory *directory, const char *limit, struct why *why)
 {
-	struct dirent **entries = NULL;
-	int n = scandirat(directory->fd, ".", &entries, NULL, alphasort);
-	bool ok = n >= 0 || why_fail(why, "%s cannot be read: %s",
-				directory->path, strerror(errno));
+	g_auto(GStrv) names = backup_directory_names(NULL, directory->path);
 
-	for (int i = 0; i < n; i++) {
-		const char *name = entries[i]->d_name;
-		int error = ok && matches(name, limit)
-				? tree_remove_at(directory->fd, name)
-				: 0;
+	if (names == NULL)
+		return why_fail(why, "%s cannot be read: %s", directory->path,
+		    strerror(errno));
+	for (char **name = names; *name != NULL; name++) {
+		const bool matches = limit != NULL
+					 ? is_wal_before(*name, limit)
+					 : g_str_has_prefix(*name, DISCARDED);
+		const int error =
+		    matches ? tree_remove_at(directory->fd, *name) : 0;
 
 		if (error != 0)
-			ok =
-			    why_fail(why, "%.200s/%.100s cannot be deleted: %s",
-				directory->path, name, strerror(-error));
-		free(entries[i]);
+			return why_fail(why,
+			    "%.200s/%.100s cannot be deleted: %s",
+			    directory->path, *name, strerror(-error));
 	}
-	free(entries);
-	return ok;
+	return true;
 }
 
 static bool
 prune_backups(const struct backup_place *place, struct backup_facts *facts,
     struct why *why)
 {
+	struct backup_catalog *catalog = &facts->catalog;
 	struct directory backups;
+	size_t n = 0;
 	bool ok;
 
 	if (!open_directory(place, place->backups, &backups, why))
 		return false;
 	ok = discard_backups(&backups, facts, why) &&
-	     remove_entries(&backups, is_discarded, NULL, why);
-	forget_discarded(&facts->catalog);
+	     remove_entries(&backups, NULL, why);
+	for (size_t i = 0; i < catalog->n; i++)
+		if (!catalog->backups[i].is_discarded)
+			catalog->backups[n++] = catalog->backups[i];
+	catalog->n = n;
 	close(backups.fd);
 	return ok;
 }
@@ -730,8 +671,7 @@ prune_wal(const struct backup_place *place, const struct backup_facts *facts,
 		return true;
 	if (!open_directory(place, place->archive, &archive, why))
 		return false;
-	ok = remove_entries(
-	    &archive, is_wal_before, wal_archive_name(oldest, limit), why);
+	ok = remove_entries(&archive, wal_archive_name(oldest, limit), why);
 	close(archive.fd);
 	return ok;
 }
@@ -747,19 +687,15 @@ backup_storage_prune(const struct backup_storage *storage,
 {
 	int lock = backup_catalog_lock(
 	    &storage->owner, &storage->place, BACKUP_LOCK_DELETE);
-	struct owner_euid saved;
+	g_autoptr(OwnerRights) rights = backup_as_owner(&storage->owner, why);
 	bool ok;
 
 	if (lock < 0)
 		return lock == -EAGAIN ||
 		       why_fail(why, "%s cannot be locked: %s",
 			   storage->place.backups, strerror(-lock));
-	ok = become(&storage->owner, &saved, why);
-	if (ok) {
-		ok = prune_backups(&storage->place, facts, why) &&
-		     prune_wal(&storage->place, facts, why);
-		owner_euid_restore(&saved);
-	}
+	ok = rights != NULL && prune_backups(&storage->place, facts, why) &&
+	     prune_wal(&storage->place, facts, why);
 	close(lock);
 	return ok;
 }

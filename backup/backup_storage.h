@@ -48,11 +48,8 @@ void backup_storage_archive_command(
 
 /* The settings for WAL archiving in this node's postgresql.conf. */
 struct backup_archiving {
-	/*
-	 * archive_command has the value that gaussha backup setup sets; see
-	 * backup_storage_archive_command().
-	 */
-	bool is_as_set_up;
+	bool is_on;        /* archive_mode */
+	bool is_as_set_up; /* see backup_storage_archive_command() */
 	/* WAL goes into this storage's archive, by whatever command. */
 	bool is_here;
 	bool has_dest; /* archive_dest is set, and overrides the command */
@@ -60,10 +57,19 @@ struct backup_archiving {
 	 * The archive_dest or archive_command in use; "" if archiving is off.
 	 */
 	char present[BACKUP_COMMAND_MAX];
+	char directory[PATH_MAX]; /* that the settings name, or "" */
 	/* The system identifier in archive_command; 0 if it has none. */
 	uint64_t identifier;
 	int64_t timeout_s; /* archive_timeout; 0: no limit */
 };
+
+/*
+ * Finds the archive in the data directory's settings. If "resource" is not
+ * NULL, their stored copy is read, which survives the loss of the data. Does
+ * not set is_as_set_up and is_here.
+ */
+bool backup_archiving_read(const struct instance *owner, const char *resource,
+    struct backup_archiving *ret_archiving, struct why *why);
 
 bool backup_storage_read_archiving(const struct backup_storage *storage,
     struct backup_archiving *ret_archiving, struct why *why);

@@ -98,23 +98,17 @@ can_be_mapped(const char *path)
 static void
 find_external(const char *externals, struct backup_tablespace *tablespace)
 {
-	const size_t nlocation = strlen(tablespace->location);
-	size_t n;
+	g_auto(GStrv) paths = g_strsplit(externals, ":", -1);
 
-	for (const char *at = externals; *at != '\0';
-	     at += n + (at[n] != '\0')) {
-		const char *rest;
+	for (char **path = paths; *path != NULL; path++) {
+		const char *rest = g_str_has_prefix(*path, tablespace->location)
+				       ? *path + strlen(tablespace->location)
+				       : NULL;
 
-		n = strcspn(at, ":");
-		if (n < nlocation ||
-		    strncmp(at, tablespace->location, nlocation) != 0)
-			continue;
-		rest = at + nlocation;
-		if (rest + strspn(rest, "/") == at + n ||
-		    (strncmp(rest, "/PG_", 4) == 0 &&
-			rest + 1 + strcspn(rest + 1, "/:") == at + n))
-			snprintf(tablespace->external,
-			    sizeof(tablespace->external), "%.*s", (int)n, at);
+		if (rest != NULL && (rest[strspn(rest, "/")] == '\0' ||
+					(g_str_has_prefix(rest, "/PG_") &&
+					    strchr(rest + 1, '/') == NULL)))
+			TEXT_COPY(tablespace->external, *path);
 	}
 }
 
@@ -272,29 +266,17 @@ read_file_list(
     const char *directory, struct backup_contents *contents, struct why *why)
 {
 	static const char name[] = "backup_content.control";
-	const int fd = small_file_open_regular(directory, name);
-	FILE *file = fd < 0 ? NULL : fdopen(fd, "r");
+	g_autoptr(BackupStream) file = backup_file_open(NULL, directory, name);
 	char line[FILE_LINE_MAX];
-	bool ok = true;
 
-	if (file == NULL) {
-		why_set(why, "%.300s/%s cannot be read: %s", directory, name,
-		    strerror(fd < 0 ? -fd : errno));
-		if (fd >= 0)
-			close(fd);
-		return false;
-	}
-	while (ok && fgets(line, sizeof(line), file) != NULL)
-		ok =
-		    backup_contents_add_file(line, contents) ||
-		    why_fail(why,
-			"%.200s/%s has a line that is invalid, or that names a file outside of the database",
-			directory, name);
-	if (ok && ferror(file))
-		ok = why_fail(why, "%.300s/%s cannot be read: %s", directory,
-		    name, strerror(errno));
-	(void)fclose(file);
-	return ok;
+	while (file != NULL && fgets(line, sizeof(line), file) != NULL)
+		if (!backup_contents_add_file(line, contents))
+			return why_fail(why,
+			    "%.200s/%s has a line that is invalid, or that names a file outside of the database",
+			    directory, name);
+	return (file != NULL && !ferror(file)) ||
+	       why_fail(why, "%.300s/%s cannot be read: %s", directory, name,
+		   strerror(errno));
 }
 
 /*
@@ -373,10 +355,9 @@ backup_contents_external_bytes(const struct backup_contents *contents)
 static void
 verify_inner(const char *directory, struct backup_tablespace *tablespace)
 {
-	char path[PATH_MAX + BACKUP_LOCATION_MAX];
+	g_autofree char *path =
+	    g_strdup_printf("%s/database/%s", directory, tablespace->inner);
 
-	snprintf(
-	    path, sizeof(path), "%s/database/%s", directory, tablespace->inner);
 	if (faccessat(AT_FDCWD, path, F_OK, AT_EACCESS) != 0 && errno == ENOENT)
 		tablespace->inner[0] = '\0';
 }

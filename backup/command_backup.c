@@ -3,8 +3,11 @@
 #include <string.h>
 
 #include "backup/backup_coordinator.h"
+#include "backup/backup_gap.h"
+#include "backup/backup_host.h"
 #include "backup/backup_list.h"
 #include "backup/backup_setup.h"
+#include "backup/wal_ends.h"
 #include "cli/arguments.h"
 #include "cli/cluster/selection.h"
 #include "cli/driver.h"
@@ -12,28 +15,15 @@
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
-#include "gauss/wal/wal_ends.h"
-#include "gauss/wal/wal_files.h"
-#include "gauss/wal/wal_verify.h"
 #include "lib/text.h"
 
 static struct backup_setup setup;
 
 static int
-usage_error(const struct why *why)
-{
-	(void)output_failure(why);
-	return STATUS_USAGE;
-}
-
-static int
 set_up(const struct arguments *arguments)
 {
 	char *directory = setup.wanted.directory;
-	struct why why;
 
-	if (!backup_directory_is_valid(arguments->second, &why))
-		return usage_error(&why);
 	TEXT_COPY(setup.wanted.directory, arguments->second);
 	for (size_t n = strlen(directory); n > 1 && directory[n - 1] == '/';)
 		directory[--n] = '\0';
@@ -50,37 +40,30 @@ set_up(const struct arguments *arguments)
 	    &backup_setup_command, &setup, arguments, !arguments->dry_run);
 }
 
-static bool
-read_archive(const struct backup_run *run, struct archived_wal *ret_archive,
-    struct wal_ends *ret_ends, struct why *why)
-{
-	const struct instance *owner = &run->storage.owner;
-	const struct wal_ends_request request = { run->storage.place.archive,
-		ret_archive, run->facts.restored_s, !run->facts.has_primary };
-	const bool ok =
-	    wal_archived_read(owner, request.directory, ret_archive);
-
-	wal_verify_archive(
-	    owner, request.directory, WAL_VERIFY_LONG_MB, ret_archive);
-	return (ok && wal_ends_read(owner, &request, ret_ends)) ||
-	       why_fail(why, "%s cannot be read", request.directory);
-}
-
 static int
 list(const struct arguments *arguments)
 {
 	struct backup_run *run = &setup.run;
-	struct archived_wal archive = { 0 };
+	const struct instance *owner = &run->storage.owner;
+	const char *directory = run->storage.place.archive;
+	g_auto(ArchivedWal) archive = { 0 };
 	struct wal_ends ends = { 0 };
 	struct why why;
-	bool ok = backup_run_observe(run, &why) &&
-		  read_archive(run, &archive, &ends, &why) &&
-		  (backup_list_print(run->database, &run->facts, &archive,
-		       &ends, arguments->json, stdout) ||
-		      why_fail(&why, "out of memory"));
+	bool ok;
 
+	if (!backup_run_observe(run, &why))
+		return output_failure(&why);
+	why_set(&why, "%s cannot be read", directory);
+	ok = wal_archived_read(owner, directory, &archive);
+	backup_gap_verify(owner, directory, BACKUP_VERIFY_LONG_MB, &archive);
+	ok = ok &&
+	     wal_ends_read(owner,
+		 &(struct wal_ends_request){ directory, &archive,
+		     run->facts.restored_s, !run->facts.has_primary },
+		 &ends) &&
+	     backup_list_print(run->database, &run->facts, &archive, &ends,
+		 arguments->json, stdout);
 	wal_ends_done(&ends);
-	wal_archived_done(&archive);
 	return ok ? 0 : output_failure(&why);
 }
 
@@ -166,6 +149,8 @@ check_usage(const struct backup_verb *verb, const struct arguments *arguments,
 		arguments->archive_s != 0))
 		return why_fail(why,
 		    "only backup setup takes --proofs, --full-every and --archive-within");
+	if (is_setup && !backup_directory_is_valid(arguments->second, why))
+		return false;
 	if (arguments->json && verb->run != list)
 		return why_fail(why, "only backup list takes --json");
 	return strlen(arguments->database) < BACKUP_NAME_MAX ||
@@ -183,8 +168,10 @@ command_backup(const struct arguments *arguments)
 	for (size_t i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
 		if (strcmp(verbs[i].name, arguments->operand) == 0)
 			verb = &verbs[i];
-	if (!check_usage(verb, arguments, &why))
-		return usage_error(&why);
+	if (!check_usage(verb, arguments, &why)) {
+		(void)output_failure(&why);
+		return STATUS_USAGE;
+	}
 	snprintf(needs_root, sizeof(needs_root), _("backup %s needs root"),
 	    verb->name);
 	if (verb->run != set_up && !driver_require_root(needs_root, &why))

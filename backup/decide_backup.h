@@ -10,10 +10,10 @@
 #include <stdint.h>
 
 #include "backup/backup_catalog.h"
+#include "backup/wal_archived.h"
 #include "cli/admin/command_run.h"
 #include "cpg/partition.h"
 #include "gauss/upgrade.h"
-#include "gauss/wal/wal_files.h"
 
 /* How far the clocks of two nodes may differ. */
 #define BACKUP_SKEW_S 3600

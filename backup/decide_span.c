@@ -5,8 +5,8 @@
 #include <sys/param.h>
 
 #include "backup/backup_catalog.h"
-#include "gauss/wal/wal_ends.h"
-#include "gauss/wal/wal_history.h"
+#include "backup/wal_archived.h"
+#include "backup/wal_ends.h"
 
 #define NEVER INT64_MAX
 
@@ -31,14 +31,10 @@ history_start(const struct choice_facts *facts, time_t time_s)
 static time_t
 next_history(const struct choice_facts *facts)
 {
-	time_t next_s =
-	    wal_archived_restore_after(facts->archive, facts->time_s);
+	const time_t next_s = wal_archived_next_history(
+	    facts->archive, facts->last_restore_s, facts->time_s);
 
-	if (next_s == 0)
-		next_s = NEVER;
-	return facts->last_restore_s > facts->time_s
-		   ? MIN(next_s, facts->last_restore_s)
-		   : next_s;
+	return next_s != 0 ? next_s : NEVER;
 }
 
 /*

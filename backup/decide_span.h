@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <time.h>
 
-#include "gauss/wal/wal_files.h"
+#include "backup/wal_archived.h"
 
 struct backup;
 struct backup_catalog;

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 /*
@@ -132,4 +133,14 @@ int
 tree_empty(const char *path)
 {
 	return remove_content(AT_FDCWD, path, 0);
+}
+
+bool
+tree_is_same(const char *one, const char *other)
+{
+	struct stat a, b;
+
+	return strcmp(one, other) == 0 ||
+	       (stat(one, &a) == 0 && stat(other, &b) == 0 &&
+		   a.st_dev == b.st_dev && a.st_ino == b.st_ino);
 }

@@ -4,10 +4,12 @@
  *
  * Each name is resolved once, relative to an open directory.  No link is
  * followed, so the deletion cannot be led out of the tree, and no mount point
- * is entered.  All functions return -errno on failure.
+ * is entered.  An int result is -errno on failure.
  */
 #ifndef LIB_TREE_H
 #define LIB_TREE_H
+
+#include <stdbool.h>
 
 /* Opens the directory top/below, and returns its descriptor.  Only top may lead
  * through links; a link in below fails with -ENOTDIR. */
@@ -25,5 +27,8 @@ int tree_remove(const char *path);
 
 /* Deletes only the content of the directory. */
 int tree_empty(const char *path);
+
+/* Returns true if both paths are equal, or lead to the same inode. */
+bool tree_is_same(const char *one, const char *other);
 
 #endif

@@ -20,6 +20,7 @@ enum why_code {
 	WHY_GENERIC,
 	WHY_NO_ROOM, /* a disk is full, or would become so */
 	WHY_NO_MEMORY,
+	WHY_DAMAGED, /* the server has found damage in its files */
 	WHY_TIMEOUT,
 	WHY_BUSY,    /* somebody else is at work; a later attempt may succeed */
 	WHY_STOPPED, /* Pacemaker or Corosync does not run on this node */

@@ -17,6 +17,7 @@
 #include "gauss/programs/server_environment.h"
 #include "lib/account.h"
 #include "lib/log.h"
+#include "lib/tree.h"
 #include "protocol/files.h"
 #include "protocol/params.h"
 
@@ -50,16 +51,6 @@ read_file(const struct instance *instance, const char *path,
 	return is_read;
 }
 
-static bool
-is_same_directory(const char *a, const char *b)
-{
-	char real_a[PATH_MAX], real_b[PATH_MAX];
-
-	return strcmp(a, b) == 0 ||
-	       (realpath(a, real_a) != NULL && realpath(b, real_b) != NULL &&
-		   strcmp(real_a, real_b) == 0);
-}
-
 /* Uses ~/.bashrc only if it is for this installation, because the owner may
  * have several. */
 static bool
@@ -71,7 +62,7 @@ read_owners(
 	snprintf(path, sizeof(path), "%s/.bashrc", instance->home);
 	return read_file(instance, path, ret_environment, gausshome) &&
 	       gausshome[0] != '\0' &&
-	       is_same_directory(gausshome, instance->gausshome);
+	       tree_is_same(gausshome, instance->gausshome);
 }
 
 static bool

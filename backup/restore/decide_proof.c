@@ -13,14 +13,6 @@
 #define SERVER_MB      512
 #define RESERVE_MAX_MB 1024
 
-static bool
-has_any(const char *text, const char *const words[])
-{
-	while (*words != NULL && strstr(text, *words) == NULL)
-		words++;
-	return *words != NULL;
-}
-
 enum proof_outcome
 decide_proof_outcome(const struct proof_facts *facts)
 {
@@ -33,17 +25,13 @@ decide_proof_outcome(const struct proof_facts *facts)
 }
 
 enum read_result
-decide_proof_error(const char *sqlstate, const char *message)
+decide_proof_error(const char *sqlstate, enum why_code code)
 {
-	static const char *const damaged_login[] = { "invalid page in block",
-		"could not open file", "could not read block", "\" is missing",
-		"is not a valid data directory", NULL };
 	const char class[] = { sqlstate[0], sqlstate[sqlstate[0] != '\0'],
 		'\0' };
 
 	if (sqlstate[0] == '\0')
-		return has_any(message, damaged_login) ? READ_DAMAGED
-						       : READ_DISTURBED;
+		return code == WHY_DAMAGED ? READ_DAMAGED : READ_DISTURBED;
 	/* Corrupt data, a corrupt index, a broken TOAST value, a missing file.
 	 */
 	if (text_has_word("XX001 XX002 XX014 58P01", sqlstate))

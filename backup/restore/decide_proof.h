@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "backup/restore/restore_proof.h"
+#include "lib/why.h"
 
 /* Facts about a trial restore whose recovery has failed. */
 struct proof_facts {
@@ -43,7 +44,7 @@ enum read_result {
  * Classifies the error of a statement that reads a relation. sqlstate is "" for
  * a failed login or a lost connection.
  */
-enum read_result decide_proof_error(const char *sqlstate, const char *message);
+enum read_result decide_proof_error(const char *sqlstate, enum why_code code);
 
 /* Returns how long the whole proof of a backup of this size may take. */
 int64_t decide_proof_limit_ms(uint64_t bytes);

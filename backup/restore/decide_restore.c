@@ -133,9 +133,9 @@ decide_restore_asks_first(const struct restore_facts *facts, bool is_yes)
  * database that runs on this node.
  */
 uint64_t
-decide_restore_room(const struct restore_disk *disk, uint64_t data_mb)
+decide_restore_room(uint64_t total_mb, uint64_t data_mb)
 {
-	const uint64_t reserve_mb = disk->total_mb / 50;
+	const uint64_t reserve_mb = total_mb / 50;
 
 	return data_mb + data_mb / 10 + (reserve_mb < 2048 ? reserve_mb : 2048);
 }

@@ -13,9 +13,9 @@
 #include <stdint.h>
 #include <time.h>
 
+#include "backup/wal_displaced.h"
 #include "cli/driver.h"
 #include "gauss/programs/shutdown.h"
-#include "gauss/wal/wal_displaced.h"
 
 struct restore_facts {
 	bool follows_region;
@@ -113,15 +113,11 @@ bool decide_restore_is_unfinished(int64_t begun_s, unsigned restored_s);
  * would change data that may exist nowhere else. */
 bool decide_restore_asks_first(const struct restore_facts *facts, bool is_yes);
 
-struct restore_disk {
-	uint64_t total_mb, free_mb;
-};
-
 /*
  * Returns the free space that is needed to unpack a backup of data_mb megabytes
- * on this disk.
+ * on a disk of total_mb.
  */
-uint64_t decide_restore_room(const struct restore_disk *disk, uint64_t data_mb);
+uint64_t decide_restore_room(uint64_t total_mb, uint64_t data_mb);
 
 struct recovery_facts {
 	const char *directory;

@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "backup/restore/restore_abandon.h"
 
-#include "backup/restore/decide_restore_plan.h"
-#include "backup/restore/restore_follow.h"
-#include "backup/restore/restore_nodes.h"
-#include "backup/restore/restore_observe.h"
+#include "backup/restore/restore_steps.h"
 #include "backup/restore/restore_unpack.h"
 #include "cli/arguments.h"
 #include "gauss/owner.h"

@@ -4,19 +4,16 @@
 #include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "backup/backup_host.h"
 #include "backup/restore/restore_observe.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/no_data.h"
 #include "gauss/files/server_files.h"
 #include "gauss/files/tablespaces.h"
-#include "gauss/instance.h"
 #include "gauss/markers/restore_files.h"
-#include "gauss/owner.h"
-#include "lib/run.h"
 #include "lib/text.h"
 #include "lib/tree.h"
 
@@ -27,8 +24,6 @@
  */
 #define MARK_TEXT "gaussha-restore\n"
 #define PARTIAL   ".gaussha-copying"
-#define ENTRY_MAX (PATH_MAX + NAME_MAX + 64)
-#define LONG_MS   (INT64_C(7) * 24 * 3600 * 1000)
 
 bool
 restore_datadir_inner(const char *datadir, char ret_path[PATH_MAX])
@@ -51,55 +46,32 @@ enum entry_kind {
 
 struct entry {
 	const char *name;
-	char path[ENTRY_MAX];    /* in the data directory */
-	char content[ENTRY_MAX]; /* the same path, followed by "/." */
+	const char *path;    /* in the data directory */
+	const char *content; /* the same path, followed by "/." */
 	enum entry_kind kind;
 };
 
-static void
-examine_entry(
-    const struct instance *present, const char *name, struct entry *ret_entry)
+static enum entry_kind
+kind_of(const struct instance *present, const char *name, const char *path)
 {
+	g_autoptr(OwnerRights) rights = backup_as_owner(present, NULL);
 	struct stat st, own;
 	char inner[PATH_MAX];
 
-	ret_entry->name = name;
-	snprintf(ret_entry->path, ENTRY_MAX, "%s/%s", present->datadir, name);
-	snprintf(
-	    ret_entry->content, ENTRY_MAX, "%s/%s/.", present->datadir, name);
-	if (!restore_datadir_inner(present->datadir, inner))
-		inner[0] = '\0';
-	if (lstat(ret_entry->path, &st) != 0)
-		ret_entry->kind = ENTRY_MISSING;
-	else if (strcmp(name, SERVER_BUILD_MARKER) == 0 ||
-		 strcmp(name, "pg_log") == 0 ||
-		 strcmp(name, "lost+found") == 0 ||
-		 strcmp(ret_entry->path, inner) == 0)
-		ret_entry->kind = ENTRY_STAYS;
-	else if (S_ISDIR(st.st_mode) && stat(present->datadir, &own) == 0 &&
-		 st.st_dev == own.st_dev)
-		ret_entry->kind = ENTRY_DIRECTORY;
-	else if (stat(ret_entry->path, &st) != 0 || !S_ISDIR(st.st_mode))
-		ret_entry->kind = ENTRY_FILE;
-	else
-		ret_entry->kind =
-		    no_data_is_own_name(name) ? ENTRY_PLACE : ENTRY_STAYS;
-}
-
-static bool
-act_as_owner(const struct instance *present, struct owner_euid *ret_saved,
-    struct why *why)
-{
-	return owner_euid_switch(present, ret_saved) ||
-	       why_fail(why, "cannot act as the database's owner: %s",
-		   strerror(errno));
-}
-
-static int
-is_no_dot(const struct dirent *entry)
-{
-	return strcmp(entry->d_name, ".") != 0 &&
-	       strcmp(entry->d_name, "..") != 0;
+	g_assert(rights != NULL); /* the owner has listed the directory */
+	if (lstat(path, &st) != 0)
+		return ENTRY_MISSING;
+	if (strcmp(name, SERVER_BUILD_MARKER) == 0 ||
+	    strcmp(name, "pg_log") == 0 || strcmp(name, "lost+found") == 0 ||
+	    (restore_datadir_inner(present->datadir, inner) &&
+		strcmp(path, inner) == 0))
+		return ENTRY_STAYS;
+	if (S_ISDIR(st.st_mode) && stat(present->datadir, &own) == 0 &&
+	    st.st_dev == own.st_dev)
+		return ENTRY_DIRECTORY;
+	if (stat(path, &st) != 0 || !S_ISDIR(st.st_mode))
+		return ENTRY_FILE;
+	return no_data_is_own_name(name) ? ENTRY_PLACE : ENTRY_STAYS;
 }
 
 typedef bool entry_visitor(const struct instance *present,
@@ -114,90 +86,44 @@ static bool
 each_entry(const struct instance *present, const char *listed,
     entry_visitor *visit, const char *other, struct why *why)
 {
-	struct owner_euid saved;
-	struct dirent **names;
-	struct entry entry;
-	bool ok;
-	int n;
+	g_auto(GStrv) names = backup_directory_names(present, listed);
 
-	if (!act_as_owner(present, &saved, why))
-		return false;
-	n = scandir(listed, &names, is_no_dot, alphasort);
-	ok = n >= 0 || why_fail(why, "%.300s cannot be read: %s", listed,
-			   strerror(errno));
-	owner_euid_restore(&saved);
-	for (int i = 0; i < n; i++) {
-		ok = ok && act_as_owner(present, &saved, why);
-		if (ok) {
-			examine_entry(present, names[i]->d_name, &entry);
-			owner_euid_restore(&saved);
-			ok = visit(present, &entry, other, why);
-		}
-		free(names[i]);
+	if (names == NULL)
+		return why_fail(
+		    why, "%.300s cannot be read: %s", listed, strerror(errno));
+	for (char **name = names; *name != NULL; name++) {
+		g_autofree char *path =
+		    g_strconcat(present->datadir, "/", *name, NULL);
+		g_autofree char *content = g_strconcat(path, "/.", NULL);
+		const struct entry entry = { *name, path, content,
+			kind_of(present, *name, path) };
+
+		if (!visit(present, &entry, other, why))
+			return false;
 	}
-	if (n >= 0)
-		free(names);
-	return ok;
-}
-
-static bool
-run_as_owner(
-    const struct instance *present, const char *const argv[], struct why *why)
-{
-	static struct run tool;
-
-	tool = (struct run){ .argv = argv,
-		.directory = "/",
-		.uid = present->uid,
-		.gid = present->gid,
-		.deadline = moment_after(moment_now(), LONG_MS) };
-	return run(&tool, why);
+	return true;
 }
 
 static bool
 copy_path(const struct instance *present, const char *from, const char *to,
     struct why *why)
 {
-	const char *const argv[] = { "cp", "-RP", "--preserve=mode,timestamps",
-		"--", from, to, NULL };
-
-	return run_as_owner(present, argv, why);
+	return backup_system_run(present, why, "cp", "-RP",
+	    "--preserve=mode,timestamps", "--", from, to, NULL);
 }
 
 static bool
 flush_disk(const struct instance *present, const char *path, struct why *why)
 {
-	const char *const argv[] = { "sync", "-f", "--", path, NULL };
-
-	return run_as_owner(present, argv, why);
-}
-
-/*
- * Deletes as the database's owner. The argument "remove" is tree_remove() or
- * tree_empty().
- */
-static bool
-delete_path(const struct instance *present, int (*remove)(const char *path),
-    const char *path, struct why *why)
-{
-	struct owner_euid saved;
-	int error;
-
-	if (!act_as_owner(present, &saved, why))
-		return false;
-	error = remove(path);
-	owner_euid_restore(&saved);
-	return error == 0 || why_fail(why, "%.300s cannot be deleted: %s", path,
-				 strerror(-error));
+	return backup_system_run(present, why, "sync", "-f", "--", path, NULL);
 }
 
 static bool
 copy_entry(const struct instance *present, const struct entry *entry,
     const char *partial, struct why *why)
 {
-	char to[ENTRY_MAX];
+	g_autofree char *to = g_build_filename(partial, entry->name, NULL);
 
-	snprintf(to, sizeof(to), "%s/%s", partial, entry->name);
 	return entry->kind == ENTRY_STAYS || entry->kind == ENTRY_MISSING ||
 	       copy_path(present,
 		   entry->kind == ENTRY_PLACE ? entry->content : entry->path,
@@ -220,7 +146,7 @@ make_partial(const struct instance *present, struct why *why)
 	const char *partial = partial_of(present)->datadir;
 	int error;
 
-	if (!delete_path(present, tree_remove, partial, why))
+	if (!backup_tree_remove(present, partial, why))
 		return false;
 	error = owner_directory_make_own(present, partial);
 	if (error != 0)
@@ -290,17 +216,13 @@ restore_datadir_is_given_up(const struct instance *present)
 }
 
 static bool
-write_mark(const struct instance *present, const char *copy, struct why *why)
+empty_place(const struct instance *present, const char *path, struct why *why)
 {
-	char text[sizeof(MARK_TEXT) + KEPT_DIRECTORY_MAX];
-	int error;
+	g_autoptr(OwnerRights) rights = backup_as_owner(present, NULL);
+	const int error = rights != NULL ? tree_empty(path) : -errno;
 
-	snprintf(text, sizeof(text), MARK_TEXT "%s", copy);
-	error =
-	    owner_file_write(present, SERVER_BUILD_MARKER, text, strlen(text));
-	return error == 0 ||
-	       why_fail(why, "%s in %.300s cannot be written: %s",
-		   SERVER_BUILD_MARKER, present->datadir, strerror(-error));
+	return error == 0 || why_fail(why, "%.300s cannot be deleted: %s", path,
+				 strerror(-error));
 }
 
 static bool
@@ -312,8 +234,8 @@ delete_entry(const struct instance *present, const struct entry *entry,
 				   strcmp(entry->name, spared) == 0)))
 		return true;
 	return entry->kind == ENTRY_PLACE
-		   ? delete_path(present, tree_empty, entry->content, why)
-		   : delete_path(present, tree_remove, entry->path, why);
+		   ? empty_place(present, entry->content, why)
+		   : backup_tree_remove(present, entry->path, why);
 }
 
 static bool
@@ -334,12 +256,13 @@ bool
 restore_datadir_give_up(
     const struct instance *present, const char *copy, struct why *why)
 {
+	g_autofree char *mark = g_strconcat(MARK_TEXT, copy, NULL);
 	char name[TABLESPACE_NAME_MAX] = "";
 	const char *kept;
 
 	if (read_mark(present) == NULL &&
 	    ((copy != NULL && !make_partial(present, why)) ||
-		!write_mark(present, copy != NULL ? copy : "", why)))
+		!backup_file_write(present, SERVER_BUILD_MARKER, mark, why)))
 		return false;
 	kept = read_mark(present);
 	if (kept != NULL && kept[0] != '\0' && !finish_copy(present, kept, why))
@@ -357,22 +280,6 @@ restore_datadir_empty(const struct instance *present, struct why *why)
 	return each_entry(present, present->datadir, delete_entry, NULL, why);
 }
 
-static bool
-rename_entry(const struct instance *present, const char *from, const char *to,
-    struct why *why)
-{
-	struct owner_euid saved;
-	bool ok;
-
-	if (!act_as_owner(present, &saved, why))
-		return false;
-	ok = rename(from, to) == 0 ||
-	     why_fail(why, "%.200s cannot be renamed to %.200s: %s", from, to,
-		 strerror(errno));
-	owner_euid_restore(&saved);
-	return ok;
-}
-
 bool
 restore_datadir_take(const struct instance *present,
     const struct instance *recovered, struct why *why)
@@ -381,7 +288,7 @@ restore_datadir_take(const struct instance *present,
 
 	if (!restore_datadir_inner(present->datadir, inner))
 		return why_fail(why, "the path %.300s is too long", inner);
-	return delete_path(present, tree_remove, inner, why) &&
+	return backup_tree_remove(present, inner, why) &&
 	       copy_path(present, recovered->datadir, inner, why) &&
 	       flush_disk(present, inner, why);
 }
@@ -392,40 +299,47 @@ restore_datadir_drop(const struct instance *present,
 {
 	const char *partial = partial_of(present)->datadir;
 
-	return delete_path(present, tree_remove, partial, why) &&
+	return backup_tree_remove(present, partial, why) &&
 	       kept_directory_move(recovered, partial, why) &&
-	       delete_path(present, tree_remove, partial, why);
+	       backup_tree_remove(present, partial, why);
+}
+
+static bool
+rename_entry(const struct instance *present, const char *from, const char *to,
+    struct why *why)
+{
+	g_autoptr(OwnerRights) rights = backup_as_owner(present, NULL);
+
+	return (rights != NULL && rename(from, to) == 0) ||
+	       why_fail(why, "%.200s cannot be renamed to %.200s: %s", from, to,
+		   strerror(errno));
 }
 
 static bool
 move_entry(const struct instance *present, const struct entry *entry,
     const char *inner, struct why *why)
 {
-	char from[ENTRY_MAX], content[ENTRY_MAX];
+	g_autofree char *from = g_build_filename(inner, entry->name, NULL);
+	g_autofree char *content = g_strconcat(from, "/.", NULL);
 
-	snprintf(from, sizeof(from), "%s/%s", inner, entry->name);
-	snprintf(content, sizeof(content), "%s/%s/.", inner, entry->name);
 	if (entry->kind != ENTRY_PLACE && entry->kind != ENTRY_STAYS)
 		return rename_entry(present, from, entry->path, why);
 	return (entry->kind == ENTRY_STAYS ||
 		   (copy_path(present, content, entry->path, why) &&
 		       flush_disk(present, entry->content, why))) &&
-	       delete_path(present, tree_remove, from, why);
+	       backup_tree_remove(present, from, why);
 }
 
 bool
 restore_datadir_fill(const struct instance *present, struct why *why)
 {
-	char inner[PATH_MAX], mark[ENTRY_MAX];
+	char inner[PATH_MAX];
 
 	if (!restore_datadir_inner(present->datadir, inner) ||
 	    !owner_file_exists(present, inner))
 		return true;
-	snprintf(
-	    mark, sizeof(mark), "%s/" SERVER_BUILD_MARKER, present->datadir);
 	return each_entry(present, inner, move_entry, inner, why) &&
 	       flush_disk(present, present->datadir, why) &&
-	       delete_path(present, tree_remove, mark, why) &&
-	       flush_disk(present, present->datadir, why) &&
-	       delete_path(present, tree_remove, inner, why);
+	       backup_file_remove(present, SERVER_BUILD_MARKER, why) &&
+	       backup_tree_remove(present, inner, why);
 }

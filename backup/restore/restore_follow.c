@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "backup/restore/restore_follow.h"
+#include "backup/restore/restore_steps.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "backup/restore/restore_nodes.h"
-#include "backup/restore/restore_observe.h"
 #include "cli/admin/primary_move.h"
-#include "cli/cluster/inquiry.h"
 #include "cli/cluster/pacemaker_state.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"

@@ -1,19 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "backup/restore/restore_last_wal.h"
+#include "backup/restore/restore_steps.h"
 
-#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
 
-#include "backup/restore/restore_observe.h"
-#include "backup/restore/restore_unpack.h"
-#include "cli/remote/remote.h"
+#include "backup/backup_host.h"
+#include "backup/backup_nodes.h"
+#include "backup/wal_archived.h"
 #include "cli/terminal/progress.h"
-#include "gauss/files/small_file.h"
-#include "gauss/owner.h"
-#include "gauss/sessions/session.h"
-#include "gauss/wal/wal_history.h"
 
 #define POLL_MS 200
 /*
@@ -33,11 +28,7 @@ struct last_wal_request {
 };
 
 struct last_wal_reply {
-	/*
-	 * The primary has created the requested restore point. GaussHA 0.7.0
-	 * ignores that part of the request.
-	 */
-	bool is_marked;
+	bool is_marked; /* the restore point exists; GaussHA 0.8.0 tests it */
 };
 
 static const struct json_row request_rows[] = {
@@ -54,103 +45,100 @@ static const struct json_row reply_rows[] = {
 static const struct json_table reply_table =
     JSON_TABLE(last_wal_reply, reply_rows);
 
-static bool
-write_mark(struct session *session, struct moment deadline, const char *mark,
-    struct why *why)
-{
-	char sql[RESTORE_POINT_MAX + 64];
-
-	snprintf(
-	    sql, sizeof(sql), "select pg_create_restore_point('%s')", mark);
-	return mark[0] == '\0' || session_execute(session, deadline, sql, why);
-}
-
-static bool
-note_position(void *context, const char *const columns[])
-{
-	return columns[0] != NULL && lsn_parse(columns[0], context);
-}
-
 /*
  * Writes a commit record and switches to a new WAL file. A transaction with an
- * id writes that record even if it changes nothing. *ret_last is set to a
- * position in the closed file.
+ * id writes that record even if it changes nothing. The statements have no
+ * timeout, because openGauss adds a checkpoint to the switch. *ret_last is set
+ * to a position in the closed file.
  */
 static bool
 close_file(const struct instance *instance, const char *mark,
     struct moment deadline, struct lsn *ret_last, struct why *why)
 {
-	enum session_failure failure;
-	struct session *session =
-	    session_open(instance, deadline, &failure, why);
-	const bool ok =
-	    session != NULL &&
-	    /* No timeout, because openGauss adds a checkpoint to the WAL
-	       switch. */
-	    session_execute(
-		session, deadline, "set statement_timeout = 0", why) &&
-	    session_execute(
-		session, deadline, "set synchronous_commit = local", why) &&
-	    session_execute(session, deadline, "select txid_current()", why) &&
-	    write_mark(session, deadline, mark, why) &&
-	    session_ask(session, deadline, "select pg_switch_xlog()", 1,
-		note_position, ret_last, why);
+	g_autoptr(BackupSession) session = backup_session_open(instance, why);
+	g_autofree char *point =
+	    g_strdup_printf("select pg_create_restore_point('%s')", mark);
+	const char *const statements[] = { "set statement_timeout = 0",
+		"set synchronous_commit = local", "select txid_current()",
+		mark[0] != '\0' ? point : NULL, NULL };
+	g_autofree char *position = NULL;
 
-	session_close(session);
-	ret_last->bytes--;
-	return ok;
+	for (const char *const *sql = statements; *sql != NULL; sql++)
+		if (session == NULL ||
+		    !session_execute(session, deadline, *sql, why))
+			return false;
+	position = backup_session_value(session,
+	    moment_left_ms(deadline, moment_now()), "select pg_switch_xlog()",
+	    why);
+	if (position == NULL)
+		return false;
+	ret_last->bytes = lsn_of(position).bytes - 1;
+	return true;
+}
+
+struct archiving {
+	struct instance instance;
+	int64_t after_s;
+	struct lsn last;
+};
+
+static enum driver_verdict
+look_at_clock(void *context, struct why *why)
+{
+	const struct archiving *archiving = context;
+
+	why_set(why, "its clock has not reached that time yet");
+	return time(NULL) > archiving->after_s ? DRIVER_DONE : DRIVER_WAIT;
 }
 
 /*
- * Waits for the server's own .done file of this WAL file. The archive itself is
- * no proof, because it may have a file of that name from before a restore.
+ * Looks for the server's own .done file. The archive itself is no proof,
+ * because it may have a file of that name from before a restore.
  */
-static bool
-await_archived(const struct instance *instance, struct lsn last,
-    struct moment deadline, struct why *why)
+static enum driver_verdict
+look_for_file(void *context, struct why *why)
 {
-	char name[WAL_ARCHIVE_NAME_MAX], mark[WAL_ARCHIVE_NAME_MAX + 32];
+	const struct archiving *archiving = context;
+	char name[WAL_ARCHIVE_NAME_MAX];
+	g_autofree char *done =
+	    g_strdup_printf("pg_xlog/archive_status/%s.done",
+		wal_archive_name(archiving->last, name));
 
-	snprintf(mark, sizeof(mark), "pg_xlog/archive_status/%s.done",
-	    wal_archive_name(last, name));
-	while (!owner_file_exists(instance, mark)) {
-		if (moment_left_ms(deadline, moment_now()) == 0)
-			return why_fail(why,
-			    "it has not archived the WAL file %s in time: see gaussha check",
-			    name);
-		(void)poll(NULL, 0, POLL_MS);
-	}
-	return true;
+	why_set(why,
+	    "it has not archived the WAL file %s in time: see gaussha check",
+	    name);
+	return owner_file_exists(&archiving->instance, done) ? DRIVER_DONE
+							     : DRIVER_WAIT;
 }
 
 static bool
 serve_last_wal(const void *arguments, struct json *data, struct why *why)
 {
-	static struct instance instance;
+	static struct archiving archiving;
 	static struct cib cib;
 	const struct last_wal_request *request = arguments;
 	const struct cib_database *resource =
 	    cib_query_database(request->database, &cib, why);
-	struct lsn last = { 0 };
 	struct moment deadline;
 
-	if (resource == NULL || !cib_open_instance(resource, &instance, why))
+	if (resource == NULL ||
+	    !cib_open_instance(resource, &archiving.instance, why))
 		return false;
 	if (request->wait_s < 0 || request->wait_s > WAIT_MAX_S ||
 	    strlen(request->mark) >= RESTORE_POINT_MAX ||
 	    request->mark[strspn(request->mark, MARK_LETTERS)] != '\0')
 		return why_fail(why, "the request is invalid");
-	for (int ms = 0; time(NULL) <= request->after_s; ms += POLL_MS) {
-		if (ms >= SKEW_MS)
-			return why_fail(
-			    why, "its clock has not reached that time yet");
-		(void)poll(NULL, 0, POLL_MS);
-	}
+	archiving.after_s = request->after_s;
+	if (driver_repeat(look_at_clock, &archiving, POLL_MS, SKEW_MS, why) !=
+	    DRIVER_DONE)
+		return false;
 	deadline = moment_after(moment_now(), request->wait_s * 1000);
 	envelope_add_members(data, &reply_table,
 	    &(struct last_wal_reply){ request->mark[0] != '\0' });
-	return close_file(&instance, request->mark, deadline, &last, why) &&
-	       await_archived(&instance, last, deadline, why);
+	return close_file(&archiving.instance, request->mark, deadline,
+		   &archiving.last, why) &&
+	       driver_repeat(look_for_file, &archiving, POLL_MS,
+		   moment_left_ms(deadline, moment_now()), why) == DRIVER_DONE;
 }
 
 const struct envelope_command restore_last_wal_command = {
@@ -163,93 +151,52 @@ const struct envelope_command restore_last_wal_command = {
 };
 
 /*
- * An earlier recovery has looked for the file that the primary has archived
- * now, and NFS may still remember that it was missing.
+ * An earlier recovery may have looked for the file that the primary archives
+ * now. NFS forgets that it was missing when the directory is opened.
  */
-static void
-refresh_archive(const struct restore *restore)
-{
-	struct owner_euid saved;
-
-	if (!owner_euid_switch(&restore->present, &saved))
-		return;
-	small_file_refresh(restore->source.place.archive);
-	owner_euid_restore(&saved);
-}
-
 bool
 restore_last_wal_archive(const struct restore *restore, struct why *why)
 {
-	static struct remote_nodes nodes;
-	static struct settings corosync;
 	const struct last_wal_request request = { restore->resource.name,
 		restore->order.time.tv_sec, restore->order.timeout_s,
 		restore->order.point };
-	const struct last_wal_reply *reply;
-	struct remote_node *node;
 	bool ok;
 
-	(void)settings_read(&corosync);
-	remote_list(&corosync, &nodes);
-	node = remote_find(&nodes, restore->primary);
-	if (restore->primary[0] == '\0' || node == NULL)
+	if (restore->primary[0] == '\0')
 		return why_fail(why, "there is no primary");
 	progress_begin_logged(
-	    "waiting for %s to archive its last WAL", node->name);
-	ok = remote_ask(node, &restore_last_wal_command, &request);
+	    "waiting for %s to archive its last WAL", restore->primary);
+	ok = backup_nodes_ask(backup_nodes_find(restore->primary, why),
+		 &restore_last_wal_command, &request, why) != NULL;
 	progress_end();
-	if (!ok)
-		return why_fail(why, "%s: %.400s", node->name, node->why.text);
-	refresh_archive(restore);
-	reply = node->data;
-	return request.mark[0] == '\0' || (reply != NULL && reply->is_marked) ||
-	       why_fail(why,
-		   "the primary %s has an older release of GaussHA, which cannot mark its WAL",
-		   node->name);
+	if (ok)
+		g_strfreev(backup_directory_names(
+		    &restore->present, restore->source.place.archive));
+	return ok;
 }
 
 static bool
 copy_file(const struct restore *restore, const char *name, struct why *why)
 {
-	char from[PATH_MAX + 64], to[PATH_MAX + 64];
-	const char *const copy[] = { "cp", "--", from, to, NULL };
-	const char *const flush[] = { "sync", "--", to, NULL };
+	g_autofree char *from =
+	    g_build_filename(restore->present.datadir, "pg_xlog", name, NULL);
+	g_autofree char *to =
+	    g_build_filename(restore->restored.datadir, "pg_xlog", name, NULL);
 
-	snprintf(from, sizeof(from), "%s/pg_xlog/%s", restore->present.datadir,
-	    name);
-	snprintf(
-	    to, sizeof(to), "%s/pg_xlog/%s", restore->restored.datadir, name);
-	return restore_unpack_as_owner(restore, copy, why) &&
-	       restore_unpack_as_owner(restore, flush, why);
-}
-
-static bool
-copy_unarchived(const struct restore *restore,
-    const struct archived_wal *archive, struct lsn begin, struct why *why)
-{
-	char name[WAL_ARCHIVE_NAME_MAX];
-
-	for (;; begin.bytes += WAL_ARCHIVE_FILE_BYTES) {
-		const struct archived_file *file =
-		    wal_history_choose(archive, 0, begin);
-
-		if (file != NULL && !file->is_damaged)
-			continue;
-		if (!wal_archive_has_file(&restore->present, begin))
-			return true;
-		if (!copy_file(restore, wal_archive_name(begin, name), why))
-			return false;
-	}
+	return backup_system_run(
+		   &restore->present, why, "cp", "--", from, to, NULL) &&
+	       backup_system_run(
+		   &restore->present, why, "sync", "--", to, NULL);
 }
 
 /* The recovery reads a file in pg_xlog if the archive lacks it. */
 bool
 restore_last_wal_copy(const struct restore *restore, struct why *why)
 {
-	const struct lsn begin =
+	struct lsn begin =
 	    wal_archive_file_begin(restore->source.backup.stop_lsn);
-	struct archived_wal archive;
-	bool ok;
+	g_auto(ArchivedWal) archive = { 0 };
+	char name[WAL_ARCHIVE_NAME_MAX];
 
 	/*
 	 * Data from before the last restore has the WAL of an abandoned
@@ -260,7 +207,15 @@ restore_last_wal_copy(const struct restore *restore, struct why *why)
 		return true;
 	(void)wal_archived_read_from(
 	    &restore->present, restore->source.place.archive, begin, &archive);
-	ok = copy_unarchived(restore, &archive, begin, why);
-	wal_archived_done(&archive);
-	return ok;
+	for (;; begin.bytes += WAL_ARCHIVE_FILE_BYTES) {
+		const struct archived_file *file =
+		    wal_history_choose(&archive, 0, begin);
+
+		if (file != NULL && !file->is_damaged)
+			continue;
+		if (!wal_archive_has_file(&restore->present, begin))
+			return true;
+		if (!copy_file(restore, wal_archive_name(begin, name), why))
+			return false;
+	}
 }

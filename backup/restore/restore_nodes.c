@@ -1,27 +1,26 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "backup/restore/restore_nodes.h"
+#include "backup/restore/restore_steps.h"
 
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "backup/backup_host.h"
+#include "backup/backup_nodes.h"
 #include "backup/restore/restore_datadir.h"
-#include "backup/restore/restore_observe.h"
 #include "backup/restore/restore_result.h"
 #include "backup/restore/restore_unpack.h"
+#include "backup/wal_archived.h"
 #include "cli/remote/cluster_lock.h"
 #include "cli/remote/unfinished.h"
 #include "cli/terminal/progress.h"
 #include "gauss/files/data_files.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/small_file.h"
-#include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/programs/process.h"
-#include "gauss/wal/wal_files.h"
 #include "gauss/wal/wal_records.h"
 #include "lib/text.h"
 
@@ -78,28 +77,20 @@ measure(const struct instance *instance, struct data_room *ret_room,
 static void
 measure_parent(const struct instance *present, struct restore_survey *survey)
 {
-	const char *datadir = present->datadir;
-	struct stat own, above;
-	struct owner_euid saved;
-	char parent[PATH_MAX];
-	struct statvfs fs;
+	g_autoptr(OwnerRights) rights = backup_as_owner(present, NULL);
+	g_autofree char *parent = g_path_get_dirname(present->datadir);
+	struct backup_disk disk;
+	struct stat own;
 
-	snprintf(parent, sizeof(parent), "%.*s/",
-	    (int)(strrchr(datadir, '/') - datadir), datadir);
-	if (!owner_euid_switch(present, &saved))
+	if (rights == NULL ||
+	    !backup_disk_measure(present, parent, &disk, NULL))
 		return;
-	if (statvfs(parent, &fs) == 0 && stat(parent, &above) == 0) {
-		const int64_t mb =
-		    (int64_t)((uint64_t)fs.f_bavail * fs.f_frsize >> 20);
-
-		if (faccessat(AT_FDCWD, parent, R_OK | W_OK, AT_EACCESS) == 0)
-			survey->beside_mb = mb;
-		if (stat(datadir, &own) == 0)
-			survey->is_parent_apart = own.st_dev != above.st_dev;
-		else
-			survey->free_mb = mb;
-	}
-	owner_euid_restore(&saved);
+	if (faccessat(AT_FDCWD, parent, R_OK | W_OK, AT_EACCESS) == 0)
+		survey->beside_mb = (int64_t)disk.free_mb;
+	if (stat(present->datadir, &own) == 0)
+		survey->is_parent_apart = own.st_dev != disk.device;
+	else
+		survey->free_mb = (int64_t)disk.free_mb;
 }
 
 static bool
@@ -288,55 +279,27 @@ const struct envelope_command restore_nodes_survey_command = {
 	.serve = serve_survey,
 };
 
-static struct remote_nodes nodes;
-
-static void
-list_nodes(void)
-{
-	static struct settings corosync;
-
-	(void)settings_read(&corosync);
-	remote_list(&corosync, &nodes);
-}
-
-struct remote_node *
-restore_nodes_find(const char *name)
-{
-	return remote_find(&nodes, name);
-}
-
-static struct remote_node *
-node_of(unsigned member)
-{
-	return member == 0 ? &nodes.self : &nodes.others[member - 1];
-}
-
 bool
 restore_nodes_survey(
     const struct restore *restore, struct restore_plan *plan, struct why *why)
 {
 	const struct restore_request request = restore_request_of(restore);
+	struct remote_node *const *nodes;
 
-	list_nodes();
-	plan->n = nodes.n + 1;
 	progress_begin("measuring the data and the room of all nodes");
-	for (unsigned i = 0; i < plan->n; i++)
-		remote_send(
-		    node_of(i), &restore_nodes_survey_command, &request);
-	for (unsigned i = 0; i < plan->n; i++) {
-		struct restore_member *member = &plan->members[i];
-		struct remote_node *node = node_of(i);
-
-		*member = (struct restore_member){ .has_replied =
-						       remote_receive(node) &&
-						       node->data != NULL };
-		TEXT_COPY(member->name, node->name);
-		if (member->has_replied)
-			member->survey =
-			    *(const struct restore_survey *)node->data;
-	}
+	nodes = backup_nodes_ask_all(&restore_nodes_survey_command, &request);
 	progress_end();
-	*why = nodes.self.why;
+	for (plan->n = 0; nodes[plan->n] != NULL; plan->n++) {
+		const struct restore_survey *survey = nodes[plan->n]->data;
+		struct restore_member *member = &plan->members[plan->n];
+
+		*member =
+		    (struct restore_member){ .has_replied = survey != NULL };
+		TEXT_COPY(member->name, nodes[plan->n]->name);
+		if (survey != NULL)
+			member->survey = *survey;
+	}
+	*why = nodes[0]->why;
 	return plan->members[0].has_replied;
 }
 
@@ -345,14 +308,13 @@ static int64_t
 find_archive_end(const struct restore *restore, const char *directory)
 {
 	struct archived_file last = { 0 };
-	struct archived_wal archive;
+	g_auto(ArchivedWal) archive = { 0 };
 
 	(void)wal_archived_read(&restore->present, directory, &archive);
 	for (size_t i = 0; i < archive.n; i++)
 		if (archive.files[i].begin.bytes != 0 &&
 		    archive.files[i].time >= last.time)
 			last = archive.files[i];
-	wal_archived_done(&archive);
 	return (int64_t)(last.begin.bytes + WAL_ARCHIVE_FILE_BYTES);
 }
 
@@ -419,11 +381,61 @@ restore_nodes_keep(
     const struct restore *restore, const char *name, struct why *why)
 {
 	const struct restore_request request = restore_request_of(restore);
-	struct remote_node *node = restore_nodes_find(name);
 	bool ok;
 
 	progress_begin_logged("waiting for %s to copy its former data", name);
-	ok = remote_ask(node, &restore_nodes_keep_command, &request);
+	ok = backup_nodes_ask(backup_nodes_find(name, why),
+		 &restore_nodes_keep_command, &request, why) != NULL;
 	progress_end();
-	return ok || why_fail(why, "%s: %.400s", name, node->why.text);
+	return ok;
+}
+
+static const struct json_row outcome_rows[] = {
+	JSON_VALUE_ROW(restore_outcome, last_commit),
+	JSON_VALUE_ROW(restore_outcome, missed),
+	JSON_VALUE_ROW(restore_outcome, mb_per_s),
+	JSON_VALUE_ROW(restore_outcome, damage),
+};
+
+static const struct json_table outcome_table =
+    JSON_TABLE(restore_outcome, outcome_rows);
+
+static bool
+serve_part(const void *arguments, struct json *data, struct why *why)
+{
+	struct restore_outcome outcome;
+
+	if (!restore_part_run(arguments, &outcome, why))
+		return false;
+	envelope_add_members(data, &outcome_table, &outcome);
+	return true;
+}
+
+const struct envelope_command restore_part_command = {
+	.name = "restore-part",
+	.timeout_s = RESTORE_PART_S,
+	.arguments = &restore_request_table,
+	.data = &outcome_table,
+	.serve = serve_part,
+};
+
+bool
+restore_part_ask(const struct restore_request *request, const char *name,
+    struct restore_outcome *ret_outcome, struct why *why)
+{
+	const struct restore_outcome *outcome;
+
+	if (request->is_confirmed)
+		progress_begin_logged(
+		    "waiting for %s to replace its data and become the primary",
+		    name);
+	else
+		progress_begin_logged(
+		    "waiting for %s to recover the backup", name);
+	outcome = backup_nodes_ask(
+	    backup_nodes_find(name, why), &restore_part_command, request, why);
+	progress_end();
+	if (outcome != NULL)
+		*ret_outcome = *outcome;
+	return outcome != NULL;
 }

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "backup/restore/restore_observe.h"
 
-#include <dirent.h>
-#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
+#include "backup/backup_host.h"
 #include "backup/backup_storage.h"
 #include "backup/restore/restore_datadir.h"
 #include "backup/restore/restore_result.h"
@@ -18,7 +16,6 @@
 #include "gauss/defect.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/markers/last_run.h"
-#include "gauss/owner.h"
 #include "lib/text.h"
 
 #define NAME_MS 5000
@@ -118,29 +115,20 @@ find_present(struct restore *restore, struct why *why)
 static bool
 resolve(const struct instance *owner, const char *path, char ret_path[PATH_MAX])
 {
-	char absolute[2 * PATH_MAX], parent[PATH_MAX] = "", *slash;
-	struct owner_euid saved;
-	bool is_found;
-	size_t n;
+	g_autofree char *here = g_get_current_dir();
+	g_autofree char *absolute =
+	    g_build_filename(path[0] == '/' ? "/" : here, path, ".", NULL);
+	g_autofree char *whole =
+	    g_path_get_dirname(absolute); /* no slash at its end */
+	g_autofree char *above = g_path_get_dirname(whole);
+	g_autoptr(OwnerRights) rights = backup_as_owner(owner, NULL);
+	char parent[PATH_MAX];
 
-	if (path[0] != '/' && getcwd(parent, sizeof(parent)) == NULL)
-		return false;
-	snprintf(absolute, sizeof(absolute), "%s/%s", parent, path);
-	for (n = strlen(absolute); n > 1 && absolute[n - 1] == '/'; n--)
-		absolute[n - 1] = '\0';
-	if (!owner_euid_switch(owner, &saved))
-		return false;
-	is_found = realpath(absolute, ret_path) != NULL;
-	slash = strrchr(absolute, '/');
-	if (!is_found && slash != NULL) {
-		*slash = '\0';
-		is_found =
-		    realpath(absolute, parent) != NULL &&
-		    snprintf(ret_path, PATH_MAX, "%s/%s",
-			parent[1] == '\0' ? "" : parent, slash + 1) < PATH_MAX;
-	}
-	owner_euid_restore(&saved);
-	return is_found;
+	return rights != NULL && (realpath(whole, ret_path) != NULL ||
+				     (realpath(above, parent) != NULL &&
+					 snprintf(ret_path, PATH_MAX, "%s%s",
+					     parent[1] == '\0' ? "" : parent,
+					     strrchr(whole, '/')) < PATH_MAX));
 }
 
 static bool
@@ -163,21 +151,12 @@ is_of_other(const struct restore *restore)
 static bool
 is_empty(const struct instance *instance)
 {
-	const struct dirent *entry;
-	struct owner_euid saved;
-	unsigned n = 0;
-	DIR *directory;
+	g_auto(GStrv) names =
+	    backup_directory_names(instance, instance->datadir);
 
-	if (!owner_euid_switch(instance, &saved))
-		return false;
-	directory = opendir(instance->datadir);
-	owner_euid_restore(&saved);
-	if (directory == NULL)
-		return false;
-	while ((entry = readdir(directory)) != NULL)
-		n += strcmp(entry->d_name, "lost+found") != 0;
-	closedir(directory);
-	return n <= 2;
+	return names != NULL &&
+	       (names[0] == NULL ||
+		   (strcmp(names[0], "lost+found") == 0 && names[1] == NULL));
 }
 
 static bool
@@ -263,12 +242,10 @@ is_marked(const struct restore *restore)
 static bool
 is_private(const struct restore *restore, const char *path, struct why *why)
 {
-	char parent[PATH_MAX];
+	g_autofree char *parent = g_path_get_dirname(path);
 
-	TEXT_COPY(parent, path);
 	return restore->order.is_plain ||
-	       backup_storage_may_unpack_in(
-		   &restore->present, dirname(parent), why);
+	       backup_storage_may_unpack_in(&restore->present, parent, why);
 }
 
 static bool

@@ -8,8 +8,8 @@
 
 #include <stdbool.h>
 
+#include "backup/backup_catalog.h"
 #include "backup/restore/decide_restore.h"
-#include "backup/restore/restore_source.h"
 #include "cli/cluster/cib.h"
 #include "cli/cluster/json_table.h"
 #include "gauss/instance.h"
@@ -70,6 +70,22 @@ extern const struct json_table restore_request_table;
 /* The timeout of a request that makes another node copy or recover data. */
 #define RESTORE_PART_S (7 * 24 * 3600)
 
+struct restore_source {
+	struct backup_place place;
+	struct backup backup;
+	/*
+	 * No restore was made after the target time, so the cluster's present
+	 * WAL leads to that time.
+	 */
+	bool is_present_history;
+	/*
+	 * The size of the archived WAL between the backup and the target time.
+	 */
+	int64_t replay_mb;
+	/* The speed of the last full backup; 0: unknown. */
+	int64_t mb_per_s;
+};
+
 struct restore {
 	struct restore_order order;
 	struct cib_database resource;
@@ -108,5 +124,13 @@ struct restore_request restore_request_of(const struct restore *restore);
 /* Returns false and sets *why if the request is invalid. */
 bool restore_order_of_request(const struct restore_request *request,
     struct restore_order *ret_order, struct why *why);
+
+/*
+ * Finds the backup from which restore->order.time can be reached. If there is
+ * none, returns false and sets *why, which names the times that can be
+ * restored.
+ */
+bool restore_source_find(const struct restore *restore,
+    struct restore_source *ret_source, struct why *why);
 
 #endif

@@ -3,30 +3,33 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <poll.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
-#include <sys/random.h>
-#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "backup/backup_host.h"
 #include "backup/backup_tablespaces.h"
-#include "backup/restore/decide_proof.h"
-#include "backup/restore/restore_last_wal.h"
-#include "backup/restore/restore_observe.h"
-#include "backup/restore/restore_recovery.h"
 #include "backup/restore/restore_result.h"
+#include "backup/restore/restore_steps.h"
+#include "backup/restore/restore_tablespaces.h"
 #include "backup/restore/restore_unpack.h"
-#include "backup/restore/restore_verify.h"
-#include "backup/restore/restore_watch.h"
 #include "cli/driver.h"
 #include "cli/files.h"
 #include "cli/interrupt.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/times.h"
-#include "gauss/owner.h"
+#include "gauss/files/small_file.h"
+#include "gauss/files/tablespaces.h"
+#include "gauss/files/volumes.h"
 #include "gauss/programs/server_stop.h"
+#include "lib/child.h"
+#include "lib/process.h"
 #include "lib/text.h"
 
 #define TURN_MS    (INT64_C(48) * 3600 * 1000)
@@ -37,46 +40,196 @@
 #define IOPRIO_OF_THREAD 1
 #define IOPRIO_LOWEST    (2 << 13 | 7)
 #define NICEST           19
-#define OOM_SCORE        "/proc/self/oom_score_adj"
+#define OOM_FIRST        1000
 
-struct priority {
-	int nice;
-	long io;
-	int oom_score;
+/*
+ * The "watch" is a separate process that watches the deadline, the disks and
+ * the memory, whatever the proof is doing. At a limit it ends the proof's
+ * programs and its server, so that the present step fails. It also stops that
+ * server if the caller is killed.
+ */
+#define POLL_MS  250
+#define GRACE_MS 1000
+/* For the watching process to stop the server. */
+#define END_MS 300000
+/* The default of the resource parameter disk_warning. */
+#define WARNING_PERCENT 80
+
+struct watch_alarm {
+	enum proof_outcome outcome;
+	struct why why;
+};
+
+struct watched_disk {
+	dev_t device;
+	bool is_shared; /* with the node's database */
 };
 
 static void
-set_priority(const struct priority *priority)
+note_volume(const struct volume *volume, void *context)
 {
-	FILE *file = fopen(OOM_SCORE, "we");
+	struct watched_disk *disk = context;
+	struct stat st;
 
-	(void)setpriority(PRIO_PROCESS, 0, priority->nice);
-	(void)syscall(SYS_ioprio_set, IOPRIO_OF_THREAD, 0, priority->io);
-	if (file == NULL)
-		return;
-	fprintf(file, "%d", priority->oom_score);
-	(void)fclose(file);
+	disk->is_shared |=
+	    stat(volume->path, &st) == 0 && st.st_dev == disk->device;
+}
+
+/* Returns false and sets *why if added_mb would fill a disk of the database. */
+static bool
+spares_disk(const struct restore *restore, const char *path, uint64_t added_mb,
+    struct why *why)
+{
+	const struct cib_count *set = &restore->resource.disk_warning;
+	const unsigned warning = set->is_set ? set->value : WARNING_PERCENT;
+	g_autoptr(OwnerRights) rights =
+	    backup_as_owner(&restore->present, NULL);
+	struct watched_disk watched;
+	struct backup_disk disk;
+	struct stat st;
+
+	if (rights == NULL ||
+	    !backup_disk_measure(&restore->present, path, &disk, NULL))
+		return true;
+	watched = (struct watched_disk){ disk.device,
+		stat(restore->present.datadir, &st) == 0 &&
+		    st.st_dev == disk.device };
+	volumes_each(restore->present.datadir, note_volume, &watched);
+	return !watched.is_shared ||
+	       !decide_proof_fills_disk(disk.used_mb + added_mb,
+		   disk.used_mb + disk.free_mb, warning) ||
+	       why_fail(why,
+		   "it would fill the database's disk of %.300s up to disk_warning, %u %%",
+		   path, warning);
+}
+
+static bool
+spares_tablespace(
+    const struct tablespace *tablespace, void *restore, struct why *why)
+{
+	return spares_disk(restore, tablespace->location, 0, why);
+}
+
+static uint64_t
+meminfo_mb(const char *text, const char *name)
+{
+	const char *line = strstr(text, name);
+
+	return line == NULL ? 0
+			    : strtoull(line + strlen(name), NULL, 10) / 1024;
+}
+
+static bool
+spares_memory(uint64_t added_mb, struct why *why)
+{
+	char text[256];
+	uint64_t available_mb, needed_mb;
+
+	if (small_file_read_head("/proc", "meminfo", text, sizeof(text)) < 0)
+		return true;
+	available_mb = meminfo_mb(text, "MemAvailable:");
+	needed_mb =
+	    added_mb + decide_proof_reserve_mb(meminfo_mb(text, "MemTotal:"));
+	return available_mb >= needed_mb ||
+	       why_fail(why,
+		   "it needs %" PRIu64 " MB of memory, but %" PRIu64
+		   " MB are available",
+		   needed_mb, available_mb);
+}
+
+/* Returns PROOF_PASSED while no limit is reached. */
+static enum proof_outcome
+find_alarm(struct restore *restore, struct moment deadline, struct why *why)
+{
+	g_autofree char *parent = g_path_get_dirname(restore->restored.datadir);
+
+	if (!restore_unpack_leaves_room(&restore->restored, why) ||
+	    !spares_disk(restore, parent, 0, why) ||
+	    !tablespaces_each(
+		&restore->restored, spares_tablespace, restore, why) ||
+	    !spares_memory(0, why))
+		return PROOF_NO_ROOM;
+	why_set(why, "it has exceeded its time limit");
+	return moment_left_ms(deadline, moment_now()) == 0 ? PROOF_NOT_TRIED
+							   : PROOF_PASSED;
 }
 
 /*
- * Lowers this process's CPU and I/O priority, and makes it the OOM killer's
- * first choice. The trial's programs inherit that, so the node's database comes
- * first. Returns the former priority.
+ * Runs until the caller closes its end of the socket. After an alarm it keeps
+ * ending programs, because the caller may just be starting the next one.
  */
-static struct priority
-lower_priority(void)
+static void __attribute__((noreturn))
+watch(struct restore *restore, struct moment deadline, pid_t caller, int fd)
 {
-	struct priority former = { .nice = getpriority(PRIO_PROCESS, 0),
-		.io = syscall(SYS_ioprio_get, IOPRIO_OF_THREAD, 0) };
-	FILE *file = fopen(OOM_SCORE, "re");
+	struct watch_alarm alarm = { .outcome = PROOF_PASSED };
+	struct pollfd closed = { .fd = fd, .events = POLLIN };
 
-	if (file != NULL) {
-		if (fscanf(file, "%5d", &former.oom_score) != 1)
-			former.oom_score = 0;
-		(void)fclose(file);
+	process_reset_signals();
+	do {
+		if (alarm.outcome == PROOF_PASSED)
+			alarm.outcome =
+			    find_alarm(restore, deadline, &alarm.why);
+		if (alarm.outcome == PROOF_PASSED)
+			continue;
+		process_end_descendants(caller, GRACE_MS);
+		(void)server_stop_alone(
+		    &restore->restored, SERVER_STOP_AT_ONCE, NULL);
+	} while (poll(&closed, 1, POLL_MS) <= 0);
+	(void)server_stop_alone(&restore->restored, SERVER_STOP_AT_ONCE, NULL);
+	(void)child_reply(fd, &alarm, sizeof(alarm));
+	_exit(0);
+}
+
+/*
+ * Starts the watching process, which keeps lock_fd open while it runs. Returns
+ * a descriptor for end_watch(), or -1 with *why set.
+ */
+static int
+begin_watch(struct restore *restore, struct moment deadline, int lock_fd,
+    struct why *why)
+{
+	const pid_t caller = getpid();
+	int ends[2], result = -1;
+
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == 0) {
+		result = child_detach(
+		    "gaussha-proof", (int *const[]){ &ends[1], &lock_fd }, 2);
+		if (result == 0)
+			watch(restore, deadline, caller, ends[1]);
+		close(ends[1]);
+		if (result < 0)
+			close(ends[0]);
 	}
-	set_priority(&(struct priority){ NICEST, IOPRIO_LOWEST, 1000 });
-	return former;
+	if (result > 0)
+		return ends[0];
+	why_set(why, "no process can be started: %s", strerror(errno));
+	return -1;
+}
+
+/*
+ * Stops the proof's server, and ends the watch. Returns the proof's outcome, or
+ * that of the limit that has made the proof fail.
+ */
+static enum proof_outcome
+end_watch(int fd, enum proof_outcome outcome, struct why *why)
+{
+	const struct child watcher = { .pid = -1, .fd = fd };
+	struct watch_alarm alarm;
+	bool has_alarm;
+
+	(void)shutdown(fd, SHUT_WR);
+	has_alarm = child_receive(&watcher, moment_after(moment_now(), END_MS),
+			&alarm, sizeof(alarm)) &&
+		    alarm.outcome != PROOF_PASSED;
+	close(fd);
+	if (!has_alarm || outcome == PROOF_PASSED)
+		return outcome;
+	/* After a timeout, *why names the step or the table. */
+	if (alarm.outcome == PROOF_NOT_TRIED)
+		why_prefix(why, "%s", alarm.why.text);
+	else
+		*why = alarm.why;
+	return alarm.outcome;
 }
 
 struct proof {
@@ -125,13 +278,9 @@ prepare(struct proof *proof, struct why *why)
 static bool
 set_mark(struct restore *restore, struct why *why)
 {
-	uint64_t random[2];
-
-	if (getrandom(random, sizeof(random), 0) != sizeof(random))
-		return why_fail(
-		    why, "there are no random numbers: %s", strerror(errno));
 	snprintf(restore->order.point, sizeof(restore->order.point),
-	    "gaussha_%016" PRIx64 "%016" PRIx64, random[0], random[1]);
+	    "gaussha_%08x%08x%08x%08x", g_random_int(), g_random_int(),
+	    g_random_int(), g_random_int());
 	if (restore_last_wal_archive(restore, why))
 		return true;
 	restore->order.point[0] = '\0';
@@ -233,88 +382,69 @@ examine(struct proof *proof, struct why *why)
 static void
 keep_log(const struct instance *directory, bool has_passed, struct why *why)
 {
-	char log[PATH_MAX + 32], kept[PATH_MAX + 32];
-	struct owner_euid saved;
+	g_autofree char *log =
+	    g_build_filename(directory->datadir, RESTORE_RESULT_LOG, NULL);
+	g_autofree char *kept =
+	    g_strconcat(directory->datadir, LOG_SUFFIX, NULL);
+	g_autoptr(OwnerRights) rights = backup_as_owner(directory, NULL);
 
-	snprintf(
-	    log, sizeof(log), "%s/" RESTORE_RESULT_LOG, directory->datadir);
-	snprintf(kept, sizeof(kept), "%s" LOG_SUFFIX, directory->datadir);
-	if (!owner_euid_switch(directory, &saved))
+	if (rights == NULL)
 		return;
 	if (has_passed)
 		(void)unlink(kept);
 	else if (rename(log, kept) == 0)
 		(void)TEXT_APPEND(why->text, _("; see %s"), kept);
-	owner_euid_restore(&saved);
 }
 
-/* An unreadable file list is left to the unpacking, which blames the backup. */
-static void
-read_contents(const struct restore *restore, struct backup_contents *contents)
-{
-	const struct restore_source *source = &restore->source;
-	char path[2 * BACKUP_PATH_MAX];
-	struct owner_euid saved;
-
-	memset(contents, 0, sizeof(*contents));
-	snprintf(path, sizeof(path), "%s/%s", source->place.backups,
-	    source->backup.id);
-	if (!owner_euid_switch(&restore->present, &saved))
-		return;
-	(void)backup_contents_read(path, contents, NULL);
-	owner_euid_restore(&saved);
-}
-
-/* The watch begins first, so that it keeps the normal priority. */
+/*
+ * The watch begins first, so that it keeps the normal priority. An unreadable
+ * file list is left to the unpacking, which blames the backup.
+ */
 static enum proof_outcome
 examine_watched(struct proof *proof, struct why *why)
 {
-	static struct backup_contents contents;
-	const struct restore *restore = &proof->restore;
-	enum proof_outcome outcome;
-	struct priority former;
+	struct restore *restore = &proof->restore;
+	g_autofree struct restore_layout *layout =
+	    g_new0(struct restore_layout, 1);
+	g_autofree char *parent = g_path_get_dirname(restore->restored.datadir);
 	uint64_t bytes;
-	int watch;
+	int fd;
 
-	read_contents(restore, &contents);
+	(void)restore_tablespaces_read(restore, layout, why);
 	bytes = (uint64_t)restore->source.backup.restored_bytes +
-		backup_contents_external_bytes(&contents);
-	if (!restore_watch_admits(restore, bytes, contents.mot_bytes, why))
+		backup_contents_external_bytes(&layout->contents);
+	if (!restore_unpack_fits(
+		&restore->present, restore->restored.datadir, bytes, why) ||
+	    !spares_disk(restore, parent, bytes >> 20, why) ||
+	    !spares_memory(
+		decide_proof_server_mb(layout->contents.mot_bytes), why))
 		return PROOF_NO_ROOM;
 	proof->deadline = moment_after(moment_now(),
 	    decide_proof_limit_ms(
 		bytes + ((uint64_t)restore->source.replay_mb << 20)));
-	watch =
-	    restore_watch_begin(restore, proof->deadline, proof->turn_fd, why);
-	if (watch < 0)
+	fd = begin_watch(restore, proof->deadline, proof->turn_fd, why);
+	if (fd < 0)
 		return PROOF_NOT_TRIED;
-	former = lower_priority();
-	outcome = examine(proof, why);
-	set_priority(&former);
-	return restore_watch_end(watch, outcome, why);
-}
-
-static enum proof_outcome
-examine_and_discard(struct proof *proof, struct why *why)
-{
-	const enum proof_outcome outcome = examine_watched(proof, why);
-	struct why problem;
-
-	keep_log(&proof->restore.restored, outcome == PROOF_PASSED, why);
-	if (!restore_unpack_discard(&proof->restore, &problem))
-		output_line_format(
-		    stdout, "The trial's directory is left: %s", problem.text);
-	return outcome;
+	backup_lower_priority(NICEST, OOM_FIRST);
+	(void)syscall(SYS_ioprio_set, IOPRIO_OF_THREAD, 0, IOPRIO_LOWEST);
+	return end_watch(fd, examine(proof, why), why);
 }
 
 static enum proof_outcome
 prove(struct proof *proof, struct why *why)
 {
 	enum proof_outcome outcome = PROOF_NOT_TRIED;
+	struct why problem;
 
 	proof->turn_fd = proof->catalog_fd = -1;
-	if (prepare(proof, why))
-		outcome = examine_and_discard(proof, why);
+	if (prepare(proof, why)) {
+		outcome = examine_watched(proof, why);
+		keep_log(
+		    &proof->restore.restored, outcome == PROOF_PASSED, why);
+		if (!restore_unpack_discard(&proof->restore, &problem))
+			output_line_format(stdout,
+			    "The trial's directory is left: %s", problem.text);
+	}
 	if (proof->catalog_fd >= 0)
 		close(proof->catalog_fd);
 	if (proof->turn_fd >= 0)

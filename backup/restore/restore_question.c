@@ -1,15 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "backup/restore/restore_question.h"
+#include "backup/restore/restore_steps.h"
 
-#include <stdio.h>
-#include <string.h>
-
-#include "backup/restore/decide_restore_plan.h"
-#include "backup/restore/restore_observe.h"
 #include "cli/driver.h"
 #include "cli/terminal/language.h"
 #include "cli/times.h"
 #include "lib/text.h"
+#include <stdio.h>
+#include <string.h>
 
 static const char *
 describe_lack(const struct restore_plan *plan,

@@ -1,38 +1,35 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "backup/restore/restore_recovery.h"
+#include "backup/restore/restore_steps.h"
 
 #include <errno.h>
-#include <poll.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/types.h>
 #include <sys/un.h>
-#include <unistd.h>
 
-#include "backup/restore/restore_observe.h"
+#include "backup/backup_host.h"
 #include "backup/restore/restore_replay.h"
 #include "backup/restore/restore_result.h"
-#include "backup/restore/restore_settings.h"
 #include "backup/restore/restore_tablespaces.h"
 #include "backup/restore/restore_unpack.h"
-#include "backup/restore/restore_verify.h"
+#include "cli/driver.h"
 #include "cli/terminal/language.h"
+#include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/tablespaces.h"
-#include "gauss/instance.h"
 #include "gauss/markers/incarnation.h"
 #include "gauss/markers/last_run.h"
-#include "gauss/owner.h"
 #include "gauss/programs/server_start.h"
 #include "gauss/programs/server_stop.h"
-#include "gauss/sessions/session.h"
 #include "gauss/settings/conf_file.h"
+#include "gauss/settings/conf_included.h"
 #include "gauss/settings/replconninfo.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
-#include "lib/why.h"
 
 #define LOG     RESTORE_RESULT_LOG
 #define SOCKETS "gaussha-sockets"
@@ -43,7 +40,6 @@
 	    sizeof("/" SOCKETS "/.s.PGSQL.65535"))
 
 #define CONTROL_MS 30000
-#define QUERY_MS   5000
 #define POLL_MS    250
 #define START_S    60
 /*
@@ -127,6 +123,106 @@ save_original(
 		   why);
 }
 
+/* Returns 0 or -errno, which is -ENOENT if the data directory lacks the file.
+ */
+static int
+copy_file(const struct restore *restore, const char *name)
+{
+	const ssize_t n =
+	    owner_file_read(&restore->present, name, text, CONF_FILE_MAX);
+
+	return n < 0 ? (int)n
+		     : conf_included_write(&restore->restored, name, text);
+}
+
+static bool
+check_copy(const char *name, int error, struct why *why)
+{
+	return error == 0 || error == -ENOENT ||
+	       why_fail(
+		   why, "%.300s cannot be copied: %s", name, strerror(-error));
+}
+
+struct inclusion {
+	const struct restore *restore;
+	bool reports, ok;
+	struct why *why;
+};
+
+static void
+copy_included(const struct conf_entry *entry, void *context)
+{
+	struct inclusion *inclusion = context;
+	const struct restore *restore = inclusion->restore;
+	char path[PATH_MAX];
+	const char *name;
+	int error;
+
+	if (!inclusion->ok || !conf_entry_includes(entry, path))
+		return;
+	name = conf_included_name(&restore->restored, path);
+	if (name == NULL)
+		name = conf_included_name(&restore->present, path);
+	if (name == NULL)
+		return;
+	error = copy_file(restore, name);
+	if (error == -ENOENT && strcasecmp(entry->name, "include") == 0) {
+		if (inclusion->reports)
+			output_line_format(stdout,
+			    "warning: this node has lost the included file %s: check its settings after the restore",
+			    name);
+		if (!owner_file_exists(&restore->restored, name))
+			error =
+			    conf_included_write(&restore->restored, name, "");
+	} else if (error == -ENOENT && !restore->facts.is_given_up &&
+		   owner_file_exists(&restore->present, "postgresql.conf") &&
+		   owner_file_exists(&restore->restored, name))
+		error = conf_included_write(&restore->restored, name, "");
+	inclusion->ok = check_copy(name, error, inclusion->why);
+}
+
+/*
+ * Copies the files that postgresql.conf includes. If the node has lost one, the
+ * backup's or an empty one is used. conf_walk() visits a line before it reads
+ * the file that the line includes.
+ */
+static bool
+copy_included_files(
+    const struct restore *restore, bool reports, struct why *why)
+{
+	struct inclusion inclusion = { restore, reports, true, why };
+
+	conf_walk(
+	    &restore->restored, "postgresql.conf", copy_included, &inclusion);
+	return inclusion.ok;
+}
+
+/* The recovery does not need these files. */
+static bool
+copy_other_settings(const struct restore *restore, struct why *why)
+{
+	return check_copy(
+		   "pg_ident.conf", copy_file(restore, "pg_ident.conf"), why) &&
+	       check_copy("mot.conf", copy_file(restore, "mot.conf"), why);
+}
+
+static void
+note_prepared_max(const struct conf_entry *entry, void *context)
+{
+	if (strcasecmp(entry->name, "max_prepared_transactions") == 0)
+		*(long *)context = strtol(entry->value, NULL, 0);
+}
+
+/* Returns max_prepared_transactions, or -1 if no file sets it. */
+static long
+prepared_max(const struct instance *restored)
+{
+	long value = -1;
+
+	conf_walk(restored, "postgresql.conf", note_prepared_max, &value);
+	return value;
+}
+
 /*
  * Writes the settings that keep the recovering server from sharing anything
  * with the cluster's server on this node. Its archive command always fails, so
@@ -175,8 +271,7 @@ allow_prepared(const struct instance *instance, struct why *why)
 
 	snprintf(
 	    added, sizeof(added), "max_prepared_transactions = %ld\n", needed);
-	return needed == 0 ||
-	       needed <= restore_settings_prepared_max(instance) ||
+	return needed == 0 || needed <= prepared_max(instance) ||
 	       write_text(instance, "postgresql.conf",
 		   owner_file_read(
 		       instance, "postgresql.conf", text, CONF_FILE_HBA_MAX),
@@ -211,15 +306,8 @@ write_isolated(const struct restore *restore, struct why *why)
 		? (ssize_t)strlen(text)
 		: -EFBIG;
 	return write_text(instance, "postgresql.conf", n, added, why) &&
-	       restore_settings_copy_included(restore, true, why) &&
+	       copy_included_files(restore, true, why) &&
 	       allow_prepared(instance, why);
-}
-
-static bool
-remove_file(const struct instance *instance, const char *name, struct why *why)
-{
-	return check_result(
-	    instance, name, owner_file_remove(instance, name), why);
 }
 
 /* session_open() would refuse a socket with a comma. */
@@ -240,17 +328,17 @@ static bool
 isolate(const struct restore *restore, struct why *why)
 {
 	const struct instance *instance = &restore->restored;
-	char sockets[PATH_MAX + 32];
+	g_autofree char *sockets =
+	    g_build_filename(instance->datadir, SOCKETS, NULL);
 
-	snprintf(sockets, sizeof(sockets), "%s/" SOCKETS, instance->datadir);
 	return restore_recovery_suits_path(instance->datadir, why) &&
 	       write_isolated(restore, why) &&
-	       write_text(
-		   instance, "pg_hba.conf", 0, "local all all trust\n", why) &&
+	       backup_file_write(
+		   instance, "pg_hba.conf", "local all all trust\n", why) &&
 	       check_result(instance, SOCKETS,
 		   owner_directory_make_own(instance, sockets), why) &&
 	       /* A copy of a running server's directory has its pid. */
-	       remove_file(instance, "postmaster.pid", why) &&
+	       backup_file_remove(instance, "postmaster.pid", why) &&
 	       instance_remove_signal_files(instance, why);
 }
 
@@ -293,26 +381,14 @@ prepare_recovery(const struct restore *restore, struct why *why)
 	if (!has_conf && !owner_file_exists(instance, "backup_label") &&
 	    owner_file_exists(instance, LOG))
 		return true;
-	return remove_file(instance, "recovery.done", why) &&
-	       remove_file(instance, LOG, why) &&
+	return backup_file_remove(instance, "recovery.done", why) &&
+	       backup_file_remove(instance, LOG, why) &&
 	       (!has_conf || prepare_conf(restore, why));
-}
-
-static bool
-stop_server(const struct instance *instance, struct why *why)
-{
-	bool ok;
-
-	progress_begin_logged(
-	    "waiting for the recovered database to shut down");
-	ok = server_stop_alone(instance, SERVER_STOP_CLEANLY, why);
-	progress_end();
-	return ok;
 }
 
 /*
  * Starts the recovering server. gs_ctl fails if the recovery takes long, so its
- * failure is ignored once the log exists; await_end() finds the result.
+ * failure is ignored once the log exists; the wait finds the result.
  */
 static bool
 start_recovery(const struct restore *restore, struct why *why)
@@ -326,91 +402,69 @@ start_recovery(const struct restore *restore, struct why *why)
 	       owner_file_exists(instance, LOG);
 }
 
-static bool
-note_end(void *context, const char *const columns[])
-{
-	(void)columns;
-	*(bool *)context = true;
-	return true;
-}
-
 /* Returns true once the server has left recovery. */
 static bool
 has_recovered(const struct instance *instance)
 {
-	struct moment deadline = moment_after(moment_now(), QUERY_MS);
 	struct instance running = *instance;
-	enum session_failure failure;
-	struct session *session;
-	bool has_ended = false;
+	g_autoptr(BackupSession) session =
+	    instance_follow_server(&running)
+		? backup_session_open(&running, NULL)
+		: NULL;
+	g_autofree char *row = backup_session_value(session, BACKUP_QUERY_MS,
+	    "select 1 where not pg_is_in_recovery()", NULL);
 
-	if (!instance_follow_server(&running))
-		return false;
-	session = session_open(&running, deadline, &failure, NULL);
-	if (session != NULL)
-		(void)session_ask(session, deadline,
-		    "select 1 where not pg_is_in_recovery()", 1, note_end,
-		    &has_ended, NULL);
-	session_close(session);
-	return has_ended;
+	return row != NULL && row[0] != '\0';
 }
 
-/*
- * Updates the progress display. Returns true if the server has fetched another
- * WAL file from the archive.
- */
-static bool
-show_position(const struct instance *instance, struct recovery_log *log)
-{
-	char before[WAL_ARCHIVE_NAME_MAX], position[96];
-
-	strcpy(before, log->last_wal);
-	restore_result_follow_log(instance, log);
-	if (strcmp(before, log->last_wal) == 0)
-		return false;
-	snprintf(position, sizeof(position),
-	    _("waiting for the backup to replay the WAL file %s"),
-	    log->last_wal);
-	progress_update(position, 0);
-	return true;
-}
+struct recovery_wait {
+	const struct restore *restore;
+	struct recovery_log log;
+	struct moment advanced; /* when the server last fetched a WAL file */
+};
 
 /*
- * Waits for the end of the recovery. The server is left running only if it has
+ * Ends the wait for a recovery. The server is left running only if it has
  * recovered. A trial's disks are left to its watch.
  */
-static bool
-await_end(const struct restore *restore, struct why *why)
+static enum driver_verdict
+look_at_recovery(void *context, struct why *why)
 {
+	struct recovery_wait *wait = context;
+	const struct restore *restore = wait->restore;
 	const struct instance *instance = &restore->restored;
-	struct moment advanced = moment_now();
-	struct recovery_log log = { 0 };
+	const bool runs = server_stop_is_needed(instance);
+	const struct recovery_log before = wait->log;
+	const char *error = wait->log.error;
+	char position[96];
 
-	while (server_stop_is_needed(instance)) {
-		if (has_recovered(instance))
-			return true;
-		if (show_position(instance, &log))
-			advanced = moment_now();
+	if (runs && has_recovered(instance))
+		return DRIVER_DONE;
+	restore_result_follow_log(instance, &wait->log);
+	if (strcmp(before.last_wal, wait->log.last_wal) != 0) {
+		snprintf(position, sizeof(position),
+		    _("waiting for the backup to replay the WAL file %s"),
+		    wait->log.last_wal);
+		progress_update(position, 0);
+		wait->advanced = moment_now();
+	}
+	if (!runs && restore->order.is_trial)
+		why_set(why, "the recovery has failed: %s",
+		    error[0] == '\0' ? "its server has ended" : error);
+	else if (!runs)
+		why_set(why, "the recovery has failed, see %.200s/" LOG "%s%s",
+		    instance->datadir, error[0] == '\0' ? "" : ": ", error);
+	else if (!moment_is_recent(
+		     wait->advanced, STALL_H * INT64_C(3600000), moment_now()))
 		why_set(why,
 		    "the recovery was stopped, because it has not advanced for %d hours",
 		    STALL_H);
-		if (!moment_is_recent(
-			advanced, STALL_H * INT64_C(3600000), moment_now()) ||
-		    (restore->facts.is_own && !restore->order.is_trial &&
-			!restore_unpack_leaves_room(instance, why))) {
-			(void)server_stop_alone(
-			    instance, SERVER_STOP_AT_ONCE, NULL);
-			return false;
-		}
-		(void)poll(NULL, 0, POLL_MS);
-	}
-	restore_result_follow_log(instance, &log);
-	if (restore->order.is_trial)
-		return why_fail(why, "the recovery has failed: %s",
-		    log.error[0] == '\0' ? _("its server has ended")
-					 : log.error);
-	return why_fail(why, "the recovery has failed, see %.200s/" LOG "%s%s",
-	    instance->datadir, log.error[0] == '\0' ? "" : ": ", log.error);
+	else if (!restore->facts.is_own || restore->order.is_trial ||
+		 restore_unpack_leaves_room(instance, why))
+		return DRIVER_WAIT;
+	if (runs)
+		(void)server_stop_alone(instance, SERVER_STOP_AT_ONCE, NULL);
+	return DRIVER_REFUSE;
 }
 
 static bool
@@ -420,7 +474,9 @@ recover(const struct restore *restore, enum recovery_step step, struct why *why)
 
 	progress_begin_logged("waiting for the backup to replay its WAL");
 	ok = (step != RECOVERY_START || start_recovery(restore, why)) &&
-	     await_end(restore, why);
+	     driver_repeat(look_at_recovery,
+		 &(struct recovery_wait){ restore, .advanced = moment_now() },
+		 POLL_MS, INT64_MAX, why) == DRIVER_DONE;
 	progress_end();
 	return ok;
 }
@@ -442,12 +498,19 @@ recover_and_stop(
     const struct restore *restore, enum recovery_step step, struct why *why)
 {
 	const struct instance *instance = &restore->restored;
+	bool has_stopped;
 
 	for (unsigned n = 0; n < STARTS_MAX && step != RECOVERY_REFUSED; n++) {
 		if (!recover(restore, step, why) ||
 		    (n == 0 && restore->facts.is_backup &&
-			!restore_verify_and_note(restore, why)) ||
-		    !stop_server(instance, why))
+			!restore_verify_and_note(restore, why)))
+			return false;
+		progress_begin_logged(
+		    "waiting for the recovered database to shut down");
+		has_stopped =
+		    server_stop_alone(instance, SERVER_STOP_CLEANLY, why);
+		progress_end();
+		if (!has_stopped)
 			return false;
 		why_set(why, "the server in %.300s has not shut down cleanly",
 		    instance->datadir);
@@ -456,19 +519,6 @@ recover_and_stop(
 			return true;
 	}
 	return false;
-}
-
-static void
-remove_sockets(const struct instance *instance)
-{
-	char path[PATH_MAX + 32];
-	struct owner_euid saved;
-
-	snprintf(path, sizeof(path), "%s/" SOCKETS, instance->datadir);
-	if (!owner_euid_switch(instance, &saved))
-		return;
-	(void)rmdir(path);
-	owner_euid_restore(&saved);
 }
 
 static bool
@@ -480,7 +530,7 @@ install_own_settings(const struct restore *restore, struct why *why)
 	return kept_copy_release(instance, why) &&
 	       write_own(instance, resource, "postgresql.conf", "", why) &&
 	       write_own(instance, resource, "pg_hba.conf", "", why) &&
-	       restore_settings_copy_included(restore, false, why) &&
+	       copy_included_files(restore, false, why) &&
 	       incarnation_remove(instance, why);
 }
 
@@ -488,7 +538,7 @@ install_own_settings(const struct restore *restore, struct why *why)
 static bool
 has_room_for_prepared(const struct instance *instance, struct why *why)
 {
-	const long limit = restore_settings_prepared_max(instance);
+	const long limit = prepared_max(instance);
 	const unsigned n = restore_replay_count_prepared(instance);
 
 	return limit < 0 || n <= limit ||
@@ -501,6 +551,8 @@ bool
 restore_recovery_run(const struct restore *restore, struct why *why)
 {
 	const struct instance *instance = &restore->restored;
+	g_autofree char *sockets =
+	    g_build_filename(instance->datadir, SOCKETS, NULL);
 	enum recovery_step step = restore_recovery_examine(instance, why);
 
 	if (step == RECOVERY_REFUSED ||
@@ -517,7 +569,7 @@ restore_recovery_run(const struct restore *restore, struct why *why)
 		if (!recover_and_stop(restore, step, why))
 			return false;
 	}
-	remove_sockets(instance);
+	(void)backup_tree_remove(instance, sockets, NULL);
 	return install_own_settings(restore, why) &&
 	       (restore->facts.is_in_place ||
 		   kept_copy_isolate(instance, why)) &&
@@ -535,15 +587,15 @@ restore_recovery_finish(const struct restore *restore, struct why *why)
 	    instance->datadir, quoted);
 	if (server_stop_is_needed(instance) ||
 	    !install_own_settings(restore, why) ||
-	    !restore_settings_copy_others(restore, why))
+	    !copy_other_settings(restore, why))
 		return false;
 	why_set(why, "the files for TLS cannot be copied from %.300s",
 	    restore->present.datadir);
 	return (restore->facts.is_in_place ||
 		   kept_copy_return_keys(instance, restore->present.datadir)) &&
-	       restore_verify_forget(instance, why) &&
-	       remove_file(instance, KEPT_SETTINGS_HBA, why) &&
-	       remove_file(instance, "recovery.done", why) &&
+	       backup_file_remove(instance, RESTORE_VERIFY_NOTE, why) &&
+	       backup_file_remove(instance, KEPT_SETTINGS_HBA, why) &&
+	       backup_file_remove(instance, "recovery.done", why) &&
 	       restore_replay_forget(instance, why) &&
-	       remove_file(instance, LOG, why);
+	       backup_file_remove(instance, LOG, why);
 }

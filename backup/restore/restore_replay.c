@@ -1,25 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "backup/restore/restore_replay.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backup/backup_host.h"
 #include "backup/restore/restore_result.h"
+#include "backup/wal_archived.h"
 #include "cli/terminal/progress.h"
 #include "gauss/files/backup_label.h"
 #include "gauss/files/small_file.h"
-#include "gauss/instance.h"
-#include "gauss/owner.h"
-#include "gauss/wal/wal_history.h"
 #include "lib/text.h"
-#include "lib/why.h"
 
 /* One line with the target and its struct wal_cut. It is written last. */
 #define CUT "gaussha-replay"
@@ -32,6 +28,12 @@
 /* Allows for a difference between the clocks of two nodes. */
 #define SKEW_S 60
 
+struct replay_file {
+	char name[WAL_DISPLACED_NAME_MAX];
+	bool is_archived; /* otherwise it is in pg_xlog */
+	time_t time;
+};
+
 struct replay {
 	const struct instance *owner;
 	char archive[PATH_MAX], xlog[PATH_MAX + 16];
@@ -39,12 +41,7 @@ struct replay {
 	time_t listed_s, before_s;
 	struct wal_search search;
 	/* The files that were read, in their order. */
-	size_t n;
-	struct replay_file {
-		char name[WAL_DISPLACED_NAME_MAX];
-		bool is_archived; /* otherwise it is in pg_xlog */
-		time_t time;
-	} * files;
+	GArray *files;
 };
 
 /* Returns -1 unless the file is whole. Sets file->time. */
@@ -114,7 +111,7 @@ open_file(struct replay *replay, struct lsn begin, struct replay_file *ret_file)
 	return open_whole(replay, ret_file);
 }
 
-static int
+static void
 search_files(struct replay *replay)
 {
 	struct lsn begin = wal_archive_file_begin(replay->search.start);
@@ -123,24 +120,19 @@ search_files(struct replay *replay)
 
 	for (bool goes_on = true; goes_on;
 	     begin.bytes += WAL_ARCHIVE_FILE_BYTES) {
-		struct replay_file *files =
-		    reallocarray(replay->files, replay->n + 1, sizeof(*files));
-		int fd;
+		struct replay_file file;
+		const int fd = open_file(replay, begin, &file);
 
-		if (files == NULL)
-			return -ENOMEM;
-		replay->files = files;
-		fd = open_file(replay, begin, &files[replay->n]);
 		if (fd < 0)
-			break;
+			return;
+		g_array_append_val(replay->files, file);
 		snprintf(text, sizeof(text), _("reading the WAL file %s"),
-		    files[replay->n++].name);
+		    file.name);
 		progress_update(text, 0);
 		goes_on = wal_records_add_file(
 		    &reader, fd, begin, wal_cut_add_record, &replay->search);
 		close(fd);
 	}
-	return 0;
 }
 
 static struct lsn
@@ -154,40 +146,16 @@ write_last(const struct replay *replay, struct replay_file file, size_t nbytes)
 {
 	const time_t time = file.time;
 	const int fd = open_whole(replay, &file);
-	char *bytes = calloc(1, WAL_ARCHIVE_FILE_BYTES);
+	g_autofree char *bytes = g_malloc0(WAL_ARCHIVE_FILE_BYTES);
 	int error = -ESTALE; /* the primary has replaced the file meanwhile */
 
-	if (bytes == NULL)
-		error = -ENOMEM;
-	else if (fd >= 0 && file.time == time)
+	if (fd >= 0 && file.time == time)
 		error = read(fd, bytes, nbytes) != (ssize_t)nbytes
 			    ? -EIO
 			    : small_file_write(replay->xlog, LAST, bytes,
 				  WAL_ARCHIVE_FILE_BYTES);
 	if (fd >= 0)
 		close(fd);
-	free(bytes);
-	return error;
-}
-
-static int
-write_list(const struct replay *replay, size_t n, const char *datadir)
-{
-	char *text = NULL;
-	size_t size = 0;
-	FILE *out = open_memstream(&text, &size);
-	int error;
-
-	if (out == NULL)
-		return -errno;
-	for (const struct replay_file *file = replay->files;
-	     file < replay->files + n; file++)
-		if (file->is_archived)
-			fprintf(out, "%.24s %lld %s\n", file->name,
-			    (long long)file->time, file->name);
-	error = fclose(out) != 0 ? -errno
-				 : small_file_write(datadir, LIST, text, size);
-	free(text);
 	return error;
 }
 
@@ -200,21 +168,28 @@ write_cut(const struct replay *replay, const char *datadir)
 	const uint64_t n =
 	    (last - wal_archive_file_begin(search->start).bytes) /
 	    WAL_ARCHIVE_FILE_BYTES;
+	const struct replay_file *files = (void *)replay->files->data;
+	g_autoptr(GString) list = g_string_new("");
 	char text[CUT_TEXT_MAX];
 	int error;
 
-	if (lsn_cmp(search->point.last, search->start) < 0 || n >= replay->n)
+	if (lsn_cmp(search->point.last, search->start) < 0 ||
+	    n >= replay->files->len)
 		return 0;
+	for (size_t i = 0; i < n; i++)
+		if (files[i].is_archived)
+			g_string_append_printf(list, "%.24s %lld %s\n",
+			    files[i].name, (long long)files[i].time,
+			    files[i].name);
 	snprintf(text, sizeof(text),
 	    "%" PRId64 " %" PRIu64 " %" PRIu64 " %" PRId64 " %" PRId64
 	    " %d %" PRIu64 " %" PRIu64 "\n",
 	    search->target_us, cut.point.last.bytes, cut.point.end.bytes,
 	    cut.point.commit_us, cut.next_us, cut.is_doubtful, cut.nleft_out,
 	    cut.nprepared);
-	error =
-	    write_last(replay, replay->files[n], cut.point.end.bytes - last);
+	error = write_last(replay, files[n], cut.point.end.bytes - last);
 	if (error == 0)
-		error = write_list(replay, n, datadir);
+		error = small_file_write(datadir, LIST, list->str, list->len);
 	return error != 0 ? error
 			  : small_file_write(datadir, CUT, text, strlen(text));
 }
@@ -254,18 +229,15 @@ restore_replay_read(const struct instance *restored,
 static int
 remove_from(const char *directory, const char *first)
 {
-	DIR *entries = opendir(directory);
-	const struct dirent *entry;
-	int error = 0;
+	g_auto(GStrv) names = backup_directory_names(NULL, directory);
+	int error = names != NULL || errno == ENOENT ? 0 : -errno;
 
-	if (entries == NULL)
-		return errno == ENOENT ? 0 : -errno;
-	while (error == 0 && (entry = readdir(entries)) != NULL)
-		if (strspn(entry->d_name, "0123456789ABCDEF") ==
+	for (char **name = names; error == 0 && name != NULL && *name != NULL;
+	     name++)
+		if (strspn(*name, "0123456789ABCDEF") ==
 			WAL_ARCHIVE_NAME_MAX - 1 &&
-		    strcmp(entry->d_name, first) >= 0)
-			error = small_file_remove(directory, entry->d_name);
-	closedir(entries);
+		    strcmp(*name, first) >= 0)
+			error = small_file_remove(directory, *name);
 	return error;
 }
 
@@ -273,18 +245,19 @@ remove_from(const char *directory, const char *first)
 static int
 install_last(const struct replay *replay, const struct wal_cut *cut)
 {
-	char name[WAL_ARCHIVE_NAME_MAX], from[PATH_MAX + 64], to[PATH_MAX + 64];
+	char name[WAL_ARCHIVE_NAME_MAX];
+	g_autofree char *from = g_build_filename(replay->xlog, LAST, NULL);
+	g_autofree char *to = g_build_filename(
+	    replay->xlog, wal_archive_name(last_file_of(cut), name), NULL);
+	g_autofree char *status =
+	    g_strconcat(replay->xlog, "/archive_status", NULL);
 	int error;
 
-	(void)wal_archive_name(last_file_of(cut), name);
-	snprintf(from, sizeof(from), "%s/" LAST, replay->xlog);
 	if (faccessat(AT_FDCWD, from, F_OK, AT_EACCESS) != 0)
 		return errno == ENOENT ? 0 : -errno;
-	snprintf(to, sizeof(to), "%s/archive_status", replay->xlog);
-	error = remove_from(to, name);
+	error = remove_from(status, name);
 	if (error == 0)
 		error = remove_from(replay->xlog, name);
-	snprintf(to, sizeof(to), "%s/%s", replay->xlog, name);
 	return error == 0 && rename(from, to) != 0 ? -errno : error;
 }
 
@@ -300,48 +273,34 @@ find_start(const struct instance *restored)
 	return lsn_of(text);
 }
 
-static int
-prepare(const struct instance *restored, const struct restore_target *target,
-    struct replay *replay)
-{
-	struct wal_cut cut;
-	int error = 0;
-
-	if (!restore_replay_read(restored, target, &cut) &&
-	    replay->search.start.bytes != 0 && target->exact_us != 0 &&
-	    replay->archive[0] != '\0') {
-		error = search_files(replay);
-		if (error == 0)
-			error = write_cut(replay, restored->datadir);
-	}
-	return error == 0 && restore_replay_read(restored, target, &cut)
-		   ? install_last(replay, &cut)
-		   : error;
-}
-
 bool
 restore_replay_prepare(const struct instance *restored,
     const struct restore_target *target, time_t before_s, struct why *why)
 {
-	static struct replay replay;
-	struct owner_euid saved;
-	int error = -EPERM;
+	g_autoptr(OwnerRights) rights = backup_as_owner(restored, NULL);
+	g_autoptr(GArray) files =
+	    g_array_new(false, false, sizeof(struct replay_file));
+	g_autofree struct replay *replay = g_new0(struct replay, 1);
+	int error = rights != NULL ? 0 : -EPERM;
+	struct wal_cut cut;
 
-	memset(&replay, 0, sizeof(replay));
-	replay.owner = restored;
-	replay.before_s = before_s;
-	replay.search.target_us = target->exact_us;
-	replay.search.start = find_start(restored);
-	snprintf(
-	    replay.xlog, sizeof(replay.xlog), "%s/pg_xlog", restored->datadir);
-	if (wal_archived_directory(target->command, replay.archive))
-		list_archive(&replay, replay.search.start);
-	if (owner_euid_switch(restored, &saved)) {
-		error = prepare(restored, target, &replay);
-		owner_euid_restore(&saved);
+	replay->owner = restored;
+	replay->files = files;
+	replay->before_s = before_s;
+	replay->search.target_us = target->exact_us;
+	replay->search.start = find_start(restored);
+	snprintf(replay->xlog, sizeof(replay->xlog), "%s/pg_xlog",
+	    restored->datadir);
+	if (error == 0 && !restore_replay_read(restored, target, &cut) &&
+	    replay->search.start.bytes != 0 && target->exact_us != 0 &&
+	    wal_archived_directory(target->command, replay->archive)) {
+		list_archive(replay, replay->search.start);
+		search_files(replay);
+		error = write_cut(replay, restored->datadir);
+		wal_archived_done(&replay->archived);
 	}
-	free(replay.files);
-	wal_archived_done(&replay.archived);
+	if (error == 0 && restore_replay_read(restored, target, &cut))
+		error = install_last(replay, &cut);
 	return error == 0 ||
 	       why_fail(why, "the WAL for %.300s cannot be prepared: %s",
 		   restored->datadir, strerror(-error));
@@ -350,34 +309,20 @@ restore_replay_prepare(const struct instance *restored,
 bool
 restore_replay_forget(const struct instance *restored, struct why *why)
 {
-	int error = owner_file_remove(restored, CUT);
-
-	if (error == 0)
-		error = owner_file_remove(restored, LIST);
-	return error == 0 || why_fail(why, "%.300s cannot be deleted: %s", CUT,
-				 strerror(-error));
+	return backup_file_remove(restored, CUT, why) &&
+	       backup_file_remove(restored, LIST, why);
 }
 
 unsigned
 restore_replay_count_prepared(const struct instance *restored)
 {
-	char path[PATH_MAX + 16];
-	const struct dirent *entry;
-	struct owner_euid saved;
+	g_autofree char *path =
+	    g_strconcat(restored->datadir, "/pg_twophase", NULL);
+	g_auto(GStrv) names = backup_directory_names(restored, path);
 	unsigned n = 0;
-	DIR *entries;
 
-	snprintf(path, sizeof(path), "%s/pg_twophase", restored->datadir);
-	if (!owner_euid_switch(restored, &saved))
-		return 0;
-	entries = opendir(path);
-	owner_euid_restore(&saved);
-	if (entries == NULL)
-		return 0;
-	while ((entry = readdir(entries)) != NULL)
-		n += entry->d_name[strspn(entry->d_name, "0123456789ABCDEF")] ==
-		     '\0';
-	closedir(entries);
+	for (char **name = names; name != NULL && *name != NULL; name++)
+		n += (*name)[strspn(*name, "0123456789ABCDEF")] == '\0';
 	return n;
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * restore_replay.h - finds where the replay to a time must end, and gives the
- * server no WAL beyond that position (gauss/wal/wal_cut.h).
+ * server no WAL beyond that position (backup/restore/wal_cut.h).
  *
  * openGauss itself stops only at the first ordinary commit with a later time.
  * It would replay later two-phase commits, and the changes of that commit in
@@ -17,7 +17,7 @@
 #include <stdint.h>
 #include <time.h>
 
-#include "gauss/wal/wal_cut.h"
+#include "backup/restore/wal_cut.h"
 
 struct instance;
 struct restore_target;

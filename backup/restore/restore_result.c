@@ -8,16 +8,14 @@
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
-#include "backup/restore/restore_observe.h"
+#include "backup/backup_host.h"
 #include "backup/restore/restore_replay.h"
-#include "backup/restore/restore_verify.h"
+#include "backup/restore/restore_steps.h"
 #include "cli/terminal/language.h"
 #include "cli/times.h"
-#include "gauss/files/small_file.h"
-#include "gauss/owner.h"
 #include "gauss/wal/wal_files.h"
+#include "lib/text.h"
 
 #define ADDED   " # by gaussha restore\n"
 #define NEVER   "recovery_target_time = '9999-01-01 00:00:00+00'" ADDED
@@ -123,14 +121,6 @@ restore_target_parse(char *text, struct restore_target *ret_target)
 			    settings[i].value);
 }
 
-static bool
-append(char *text, size_t size, const char *more)
-{
-	size_t n = strlen(text);
-
-	return (size_t)snprintf(text + n, size - n, "%s", more) < size - n;
-}
-
 /* openGauss runs the command without a shell, so gaussha-archive gets the
  * administrator's command as its arguments. */
 static bool
@@ -139,7 +129,6 @@ add_command(const struct restore_target *target, time_t restore_s, bool is_cut,
 {
 	char directory[PATH_MAX], command[PATH_MAX + 2 * CONF_VALUE_MAX];
 	char helper[] = DB_WORKER_PROGRAM; /* gaussha-archive is beside it */
-	bool fits;
 
 	if ((restore_s == 0 && !is_cut) ||
 	    !wal_archived_directory(target->command, directory))
@@ -153,14 +142,11 @@ add_command(const struct restore_target *target, time_t restore_s, bool is_cut,
 		    "%s/gaussha-archive --before %lld %s/%%f %%p %s",
 		    dirname(helper), (long long)restore_s, directory,
 		    target->command);
-	fits = append(text, size, "restore_command = '");
-	for (const char *at = command; fits && *at != '\0'; at++) {
-		const char twice[] = { *at, *at, '\0' };
-
-		fits = append(
-		    text, size, *at == '\'' || *at == '\\' ? twice : twice + 1);
-	}
-	return fits && append(text, size, "'" ADDED);
+	(void)text_append(text, size, "restore_command = '");
+	for (const char *at = command; *at != '\0'; at++)
+		(void)text_append(
+		    text, size, "%.*s%c", *at == '\'' || *at == '\\', at, *at);
+	return text_append(text, size, "'" ADDED);
 }
 
 bool
@@ -169,9 +155,11 @@ restore_target_add(const struct restore_target *target, time_t restore_s,
 {
 	size_t n = strlen(text);
 
-	return (n == 0 || text[n - 1] == '\n' || append(text, size, "\n")) &&
-	       append(text, size, "pause_at_recovery_target = false" ADDED) &&
-	       (!is_cut || append(text, size, NEVER)) &&
+	return (n == 0 || text[n - 1] == '\n' ||
+		   text_append(text, size, "\n")) &&
+	       text_append(text, size, "%s",
+		   "pause_at_recovery_target = false" ADDED) &&
+	       (!is_cut || text_append(text, size, NEVER)) &&
 	       add_command(target, restore_s, is_cut, text, size);
 }
 
@@ -262,22 +250,12 @@ void
 restore_result_follow_log(
     const struct instance *instance, struct recovery_log *log)
 {
-	struct owner_euid saved;
+	g_autoptr(BackupStream) file =
+	    backup_file_open(instance, instance->datadir, RESTORE_RESULT_LOG);
 	char line[4096];
-	FILE *file;
-	int fd;
 
-	if (!owner_euid_switch(instance, &saved))
+	if (file == NULL)
 		return;
-	fd = small_file_open_regular(instance->datadir, RESTORE_RESULT_LOG);
-	owner_euid_restore(&saved);
-	if (fd < 0)
-		return;
-	file = fdopen(fd, "r");
-	if (file == NULL) {
-		close(fd);
-		return;
-	}
 	(void)fseeko(file, log->size, SEEK_SET);
 	/* A last line without a newline is parsed again by the next call. */
 	while (fgets(line, sizeof(line), file) != NULL) {
@@ -285,7 +263,6 @@ restore_result_follow_log(
 		if (!feof(file))
 			log->size = ftello(file);
 	}
-	(void)fclose(file);
 }
 
 void
@@ -296,78 +273,58 @@ restore_result_read_log(
 	restore_result_follow_log(instance, ret_log);
 }
 
-/* Returns false if restore_command names no directory. A directory that cannot
- * be read counts as empty. */
-static bool
-read_archive(const struct restore *restore, const struct restore_target *target,
-    struct archived_wal *ret_archive)
-{
-	char directory[PATH_MAX];
-
-	*ret_archive = (struct archived_wal){ 0 };
-	if (!wal_archived_directory(target->command, directory))
-		return false;
-	(void)wal_archived_read(&restore->restored, directory, ret_archive);
-	return true;
-}
-
 time_t
 restore_result_next_restore(const struct restore *restore,
     const struct restore_target *target, time_t time)
 {
-	const time_t last = restore->resource.restored_s;
-	struct archived_wal archive;
-	time_t noted;
+	g_auto(ArchivedWal) archive = { 0 };
+	char directory[PATH_MAX];
 
 	if (time == 0)
 		return 0;
-	(void)read_archive(restore, target, &archive);
-	noted = wal_archived_restore_after(&archive, time);
-	wal_archived_done(&archive);
-	return last > time && (noted == 0 || last < noted) ? last : noted;
+	if (wal_archived_directory(target->command, directory))
+		(void)wal_archived_read(
+		    &restore->restored, directory, &archive);
+	return wal_archived_next_history(
+	    &archive, restore->resource.restored_s, time);
 }
 
 /*
- * Checks whether the archive has WAL beyond the end of the recovery. Files
- * newer than recovery.done do not count: it was written when the recovery
- * began, and the primary may have archived more since.
+ * Looks for displaced files among the replayed ones and, without a target, for
+ * WAL beyond the end of the recovery. Files newer than recovery.done do not
+ * count: it was written when the recovery began, and the primary may have
+ * archived more since. An archive that cannot be read counts as empty.
  */
 static bool
 observe_archive(const struct restore *restore, struct restore_result *result,
     struct why *why)
 {
-	struct archived_wal archive;
+	const struct instance *restored = &restore->restored;
+	struct reach_facts *facts = &result->facts;
+	g_auto(ArchivedWal) archive = { 0 };
+	char directory[PATH_MAX];
 	struct control control;
 	struct stat st = { 0 };
 
-	if (!shutdown_control_read(&restore->restored,
+	facts->next_restore_s = restore_result_next_restore(
+	    restore, &result->target, result->log.target_s);
+	if (!wal_archived_directory(result->target.command, directory))
+		return true;
+	(void)wal_archived_read(restored, directory, &archive);
+	(void)wal_displaced_find(restored,
+	    &(struct wal_replayed){ directory, &archive, result->log.first_wal,
+		result->log.last_wal, facts->next_restore_s },
+	    facts->displaced);
+	if (facts->has_target)
+		return true;
+	if (!shutdown_control_read(restored,
 		moment_after(moment_now(), CONTROL_MS), &control, why))
 		return false;
-	(void)owner_file_stat(&restore->restored, DONE, &st);
-	result->facts.is_archive_empty =
-	    read_archive(restore, &result->target, &archive) &&
-	    wal_archived_is_empty(&archive);
-	result->facts.nbeyond = wal_archived_count_beyond(
+	(void)owner_file_stat(restored, DONE, &st);
+	facts->is_archive_empty = wal_archived_is_empty(&archive);
+	facts->nbeyond = wal_archived_count_beyond(
 	    &archive, control.checkpoint, st.st_mtime);
-	wal_archived_done(&archive);
 	return true;
-}
-
-static void
-find_displaced(const struct restore *restore, struct restore_result *result)
-{
-	char directory[PATH_MAX];
-	struct archived_wal archive;
-	const struct wal_replayed replayed = { directory, &archive,
-		result->log.first_wal, result->log.last_wal,
-		result->facts.next_restore_s };
-
-	if (!wal_archived_directory(result->target.command, directory))
-		return;
-	(void)wal_archived_read(&restore->restored, directory, &archive);
-	(void)wal_displaced_find(
-	    &restore->restored, &replayed, result->facts.displaced);
-	wal_archived_done(&archive);
 }
 
 /*
@@ -410,7 +367,7 @@ restore_result_observe(const struct restore *restore,
 
 	memset(ret_result, 0, sizeof(*ret_result));
 	restore_result_read_log(instance, &ret_result->log);
-	restore_verify_read_note(instance, &ret_result->damage);
+	(void)restore_verify_read_note(instance, &ret_result->damage);
 	/*
 	 * Without the log of gaussha restore, recovery.done is from an earlier
 	 * recovery.
@@ -429,11 +386,8 @@ restore_result_observe(const struct restore *restore,
 	facts->has_target = ret_result->target.text[0] != '\0';
 	facts->has_stopped = ret_result->log.has_stopped;
 	facts->stop_s = ret_result->log.stop_s;
-	facts->next_restore_s = restore_result_next_restore(
-	    restore, &ret_result->target, ret_result->log.target_s);
 	ret_result->nprepared = restore_replay_count_prepared(instance);
-	find_displaced(restore, ret_result);
-	return facts->has_target || observe_archive(restore, ret_result, why);
+	return observe_archive(restore, ret_result, why);
 }
 
 void

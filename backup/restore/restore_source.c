@@ -1,39 +1,33 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "backup/restore/restore_source.h"
+#include "backup/restore/restore_observe.h"
 
-#include <glob.h>
 #include <libgen.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "backup/backup_host.h"
 #include "backup/backup_storage.h"
 #include "backup/decide_span.h"
-#include "backup/restore/restore_observe.h"
+#include "backup/wal_archived.h"
+#include "backup/wal_ends.h"
 #include "cli/times.h"
-#include "gauss/markers/last_run.h"
-#include "gauss/owner.h"
-#include "gauss/settings/conf_file.h"
-#include "gauss/wal/wal_ends.h"
-#include "gauss/wal/wal_files.h"
 #include "lib/text.h"
 
 /* The paths become words of restore_command, which no shell parses. */
 #define UNUSABLE " \t\n'\"\\$`%;|&<>*?["
 
-/* Returns false if this node's settings name no directory for the archive. */
-static bool
-find_own_archive(const struct restore *restore, char ret_path[PATH_MAX])
+/* Returns NULL if this node's settings name no directory for the archive.
+ */
+static const char *
+find_own_archive(const struct restore *restore)
 {
-	static char text[CONF_FILE_MAX];
-	struct conf_setting settings[] = { { .name = "archive_dest" },
-		{ .name = "archive_command" } };
+	static struct backup_archiving archiving;
 
-	if (last_run_file(restore->resource.name, "postgresql.conf", text,
-		sizeof(text)) < 0)
-		return false;
-	conf_file_parse(text, settings, 2);
-	return wal_archived_destination(
-	    settings[0].value, settings[1].value, ret_path);
+	return backup_archiving_read(
+		   NULL, restore->resource.name, &archiving, NULL) &&
+		       archiving.directory[0] != '\0'
+		   ? archiving.directory
+		   : NULL;
 }
 
 /*
@@ -45,22 +39,21 @@ static bool
 find_instance(const struct restore *restore, struct backup_place *place)
 {
 	const char *instance = restore->resource.name;
-	char pattern[PATH_MAX];
-	struct owner_euid saved;
-	glob_t found = { 0 };
-	bool ok;
+	g_autofree char *backups =
+	    g_strconcat(place->catalog, "/backups", NULL);
+	g_auto(GStrv) names =
+	    backup_directory_names(&restore->present, backups);
+	unsigned n = 0;
 
-	if (!backup_place_set_instance(place, "*") ||
-	    !owner_euid_switch(&restore->present, &saved))
-		return false;
-	snprintf(
-	    pattern, sizeof(pattern), "%s/pg_probackup.conf", place->backups);
-	if (glob(pattern, 0, NULL, &found) == 0 && found.gl_pathc == 1)
-		instance = strrchr(dirname(found.gl_pathv[0]), '/') + 1;
-	owner_euid_restore(&saved);
-	ok = backup_place_set_instance(place, instance);
-	globfree(&found);
-	return ok && owner_file_exists(&restore->present, place->backups);
+	for (char **name = names; name != NULL && *name != NULL; name++) {
+		g_autofree char *conf =
+		    g_build_filename(backups, *name, "pg_probackup.conf", NULL);
+
+		if (**name != '.' && owner_file_exists(&restore->present, conf))
+			instance = n++ == 0 ? *name : restore->resource.name;
+	}
+	return backup_place_set_instance(place, instance) &&
+	       owner_file_exists(&restore->present, place->backups);
 }
 
 static bool
@@ -99,8 +92,8 @@ static bool
 find_named_place(const struct restore *restore, const char *directory,
     struct backup_place *place, struct why *why)
 {
+	const char *archive = find_own_archive(restore);
 	struct backup_place beside = { 0 };
-	char archive[PATH_MAX];
 
 	if (!responds(restore, directory, why))
 		return false;
@@ -115,8 +108,8 @@ find_named_place(const struct restore *restore, const char *directory,
 	if (owner_file_exists(&restore->present, place->archive))
 		return true;
 	place_beside(directory, &beside);
-	return set_archive(place,
-	    find_own_archive(restore, archive) ? archive : beside.archive, why);
+	return set_archive(
+	    place, archive != NULL ? archive : beside.archive, why);
 }
 
 /*
@@ -127,8 +120,8 @@ static bool
 find_place(
     const struct restore *restore, struct backup_place *place, struct why *why)
 {
+	const char *archive = find_own_archive(restore);
 	struct backup_properties stored;
-	char archive[PATH_MAX];
 	int found;
 
 	if (restore->order.backups[0] != '\0')
@@ -141,7 +134,7 @@ find_place(
 		    stored.config.directory, stored.config.instance, place);
 	if (found != 0)
 		return found > 0 && responds(restore, place->catalog, why);
-	if (find_own_archive(restore, archive)) {
+	if (archive != NULL) {
 		if (!responds(restore, archive, why))
 			return false;
 		place_beside(archive, place);
@@ -225,15 +218,11 @@ find_speed(const struct backup_catalog *catalog)
 {
 	const struct backup *last = NULL;
 
-	for (size_t i = 0; i < catalog->n; i++) {
-		const struct backup *backup = &catalog->backups[i];
-
-		if (backup->status == BACKUP_GOOD &&
-		    backup->parent[0] == '\0' &&
-		    backup->end_s >= backup->start_s &&
-		    (last == NULL || backup->start_s > last->start_s))
-			last = backup;
-	}
+	for (const struct backup *one = catalog->backups;
+	     one < catalog->backups + catalog->n; one++)
+		if (one->status == BACKUP_GOOD && one->parent[0] == '\0' &&
+		    one->end_s >= one->start_s)
+			last = one;
 	if (last == NULL || last->restored_bytes <= 0)
 		return 0;
 	return (last->restored_bytes >> 20) /
@@ -257,7 +246,7 @@ static bool
 choose(const struct restore *restore, const struct backup_catalog *catalog,
     struct restore_source *source, struct why *why)
 {
-	struct archived_wal archive;
+	g_auto(ArchivedWal) archive = { 0 };
 	const struct choice_facts facts = { .catalog = catalog,
 		.archive = &archive,
 		.release = upgrade_store_number(&restore->present, "."),
@@ -275,8 +264,8 @@ choose(const struct restore *restore, const struct backup_catalog *catalog,
 		    source->place.archive);
 	choice = decide_restore_backup(&facts);
 	source->is_present_history =
-	    facts.last_restore_s <= facts.time_s &&
-	    wal_archived_restore_after(&archive, facts.time_s) == 0;
+	    wal_archived_next_history(
+		&archive, facts.last_restore_s, facts.time_s) == 0;
 	ok =
 	    choice.verdict != CHOICE_NO_BACKUP
 		? explain(restore, source->place.archive, &facts, &choice, why)
@@ -288,7 +277,6 @@ choose(const struct restore *restore, const struct backup_catalog *catalog,
 	source->replay_mb =
 	    find_replay_mb(&archive, &source->backup, facts.time_s);
 	source->mb_per_s = find_speed(catalog);
-	wal_archived_done(&archive);
 	return ok;
 }
 

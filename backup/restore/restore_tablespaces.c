@@ -7,32 +7,21 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "backup/backup_host.h"
 #include "backup/restore/restore_observe.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/tablespaces.h"
 #include "gauss/markers/last_run.h"
-#include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/text.h"
-#include "lib/tree.h"
 
 /* gs_probackup cannot handle paths longer than this. */
 #define TARGET_MAX 1024
-#define OPTION_MAX (2 * TARGET_MAX + 32)
 /*
  * The subdirectory into which a backup's external directories are unpacked if
  * they are not tablespaces. It is deleted afterwards.
  */
 #define UNUSED "gaussha-external"
-
-static bool
-act_as_owner(const struct restore *restore, struct owner_euid *ret_saved,
-    struct why *why)
-{
-	return owner_euid_switch(&restore->present, ret_saved) ||
-	       why_fail(why, "cannot act as the database's owner: %s",
-		   strerror(errno));
-}
 
 static bool
 add_tablespace(
@@ -52,24 +41,19 @@ restore_tablespaces_read(const struct restore *restore,
     struct restore_layout *ret_layout, struct why *why)
 {
 	const struct restore_source *source = &restore->source;
-	char directory[PATH_MAX];
-	struct owner_euid saved;
-	bool ok;
+	g_autofree char *directory =
+	    g_build_filename(source->place.backups, source->backup.id, NULL);
+	g_autoptr(OwnerRights) rights = backup_as_owner(&restore->present, why);
 
-	snprintf(directory, sizeof(directory), "%s/%s", source->place.backups,
-	    source->backup.id);
 	ret_layout->n = 0;
-	if (!act_as_owner(restore, &saved, why))
-		return false;
-	ok = backup_contents_read(directory, &ret_layout->contents, why) &&
-	     backup_tablespaces_each(
-		 directory, add_tablespace, ret_layout, why) &&
-	     !backup_tablespaces_lacks_any(directory, why);
-	owner_euid_restore(&saved);
-	if (!ok)
-		why_prefix(
-		    why, "the backup %s cannot be restored", source->backup.id);
-	return ok;
+	if (rights != NULL &&
+	    backup_contents_read(directory, &ret_layout->contents, why) &&
+	    backup_tablespaces_each(
+		directory, add_tablespace, ret_layout, why) &&
+	    !backup_tablespaces_lacks_any(directory, why))
+		return true;
+	why_prefix(why, "the backup %s cannot be restored", source->backup.id);
+	return false;
 }
 
 /*
@@ -110,101 +94,83 @@ is_elsewhere(
 	return tablespace->inner[0] == '\0' && !restore->order.is_trial;
 }
 
-/* Writes the path into which gs_probackup unpacks this tablespace. */
-static void
-find_target(const struct restore *restore,
-    const struct backup_tablespace *tablespace, char ret_path[2 * PATH_MAX])
+/* Returns the path into which gs_probackup unpacks this tablespace. */
+static char *
+find_target(
+    const struct restore *restore, const struct backup_tablespace *tablespace)
 {
 	const char *directory = restore->restored.datadir;
 	char name[TABLESPACE_NAME_MAX];
 
 	if (is_elsewhere(restore, tablespace))
-		snprintf(ret_path, 2 * PATH_MAX, "%s/%s", tablespace->location,
-		    tablespaces_private_name(directory, name));
-	else if (tablespace->inner[0] != '\0')
-		snprintf(ret_path, 2 * PATH_MAX, "%s/%s", directory,
-		    tablespace->inner);
-	else
-		snprintf(ret_path, 2 * PATH_MAX, "%s/pg_location/gaussha-%s",
-		    directory, tablespace->oid);
+		return g_strconcat(tablespace->location, "/",
+		    tablespaces_private_name(directory, name), NULL);
+	if (tablespace->inner[0] != '\0')
+		return g_strconcat(directory, "/", tablespace->inner, NULL);
+	return g_strconcat(
+	    directory, "/pg_location/gaussha-", tablespace->oid, NULL);
 }
 
-static const struct backup_tablespace *
-find_by_external(const struct restore_layout *layout, const char *external)
+/* The same for the backup's external directory i. */
+static char *
+find_external_target(const struct restore *restore,
+    const struct restore_layout *layout, size_t i)
 {
-	for (size_t i = 0; i < layout->n; i++)
-		if (strcmp(layout->tablespaces[i].external, external) == 0)
-			return &layout->tablespaces[i];
-	return NULL;
+	const char *external = layout->contents.externals[i].path;
+
+	for (size_t j = 0; j < layout->n; j++) {
+		const struct backup_tablespace *one = &layout->tablespaces[j];
+		g_autofree char *target = find_target(restore, one);
+
+		if (strcmp(one->external, external) == 0)
+			return g_strconcat(
+			    target, external + strlen(one->location), NULL);
+	}
+	return g_strdup_printf(
+	    "%s/" UNUSED "/%zu", restore->restored.datadir, i);
 }
 
 static bool
-format_mapping(const char *option, const char *from, const char *to,
-    char ret_text[OPTION_MAX], struct why *why)
+add_mapping(GPtrArray *argv, const char *option, const char *from,
+    const char *to, struct why *why)
 {
-	return (strlen(to) < TARGET_MAX && strchr(to, '=') == NULL &&
-		   snprintf(ret_text, OPTION_MAX, "%s=%s=%s", option, from,
-		       to) < OPTION_MAX) ||
+	g_ptr_array_add(argv, g_strjoin("=", option, from, to, NULL));
+	return (strlen(to) < TARGET_MAX && strchr(to, '=') == NULL) ||
 	       why_fail(why,
 		   "gs_probackup cannot unpack into %.300s, because that path is too long or has an equals sign",
 		   to);
 }
 
 static bool
-format_options(const struct restore *restore,
-    const struct restore_layout *layout, const char **argv, struct why *why)
+add_options(const struct restore *restore, const struct restore_layout *layout,
+    GPtrArray *argv, struct why *why)
 {
-	static char options[RESTORE_OPTIONS_MAX][OPTION_MAX];
-	char target[2 * PATH_MAX];
 	bool needs_externals = false;
-	size_t n = 0;
 
-	for (; n < layout->n; n++) {
-		const struct backup_tablespace *tablespace =
-		    &layout->tablespaces[n];
+	for (size_t i = 0; i < layout->n; i++) {
+		const struct backup_tablespace *one = &layout->tablespaces[i];
+		g_autofree char *target = find_target(restore, one);
 
-		needs_externals |= tablespace->external[0] != '\0';
-		find_target(restore, tablespace, target);
-		argv[n] = options[n];
-		if (!format_mapping("--tablespace-mapping",
-			tablespace->location, target, options[n], why))
+		needs_externals |= one->external[0] != '\0';
+		if (!add_mapping(argv, "--tablespace-mapping", one->location,
+			target, why))
 			return false;
 	}
-	if (!needs_externals) {
-		argv[n] = "--skip-external-dirs";
-		/* gs_probackup maps no tablespace without this option, whose
-		 * value it ignores here. */
-		argv[n + 1] = "--external-mapping=/" UNUSED "=/" UNUSED;
-	}
-	for (size_t i = 0; needs_externals && i < layout->contents.n;
-	     i++, n++) {
-		const char *external = layout->contents.externals[i].path;
-		const struct backup_tablespace *tablespace =
-		    find_by_external(layout, external);
+	for (size_t i = 0; needs_externals && i < layout->contents.n; i++) {
+		g_autofree char *target =
+		    find_external_target(restore, layout, i);
 
-		snprintf(target, sizeof(target), "%s/" UNUSED "/%zu",
-		    restore->restored.datadir, i);
-		if (tablespace != NULL) {
-			find_target(restore, tablespace, target);
-			(void)TEXT_APPEND(target, "%s",
-			    external + strlen(tablespace->location));
-		}
-		argv[n] = options[n];
-		if (!format_mapping("--external-mapping", external, target,
-			options[n], why))
+		if (!add_mapping(argv, "--external-mapping",
+			layout->contents.externals[i].path, target, why))
 			return false;
 	}
-	return true;
-}
-
-static bool
-remove_path(const char *path, struct why *why)
-{
-	const int error = tree_remove(path);
-
-	return error == 0 || error == -ENOENT ||
-	       why_fail(
-		   why, "%.300s cannot be deleted: %s", path, strerror(-error));
+	if (needs_externals)
+		return true;
+	g_ptr_array_add(argv, g_strdup("--skip-external-dirs"));
+	/* gs_probackup maps no tablespace without this option, whose value it
+	 * ignores here. */
+	return add_mapping(
+	    argv, "--external-mapping", "/" UNUSED, "/" UNUSED, why);
 }
 
 /*
@@ -217,56 +183,51 @@ clear_location(const struct restore *restore,
     const struct backup_tablespace *tablespace, const char *name,
     struct why *why)
 {
+	g_autofree char *target = find_target(restore, tablespace);
 	struct tablespace place;
-	char path[2 * PATH_MAX];
+	char path[PATH_MAX];
 
-	find_target(restore, tablespace, path);
-	if (!remove_path(path, why))
+	if (!backup_tree_remove(&restore->present, target, why))
 		return false;
 	TEXT_COPY(place.location, tablespace->location);
 	if (!tablespace_find_files(&place, name, path))
 		return true;
-	return restore->facts.is_own ? remove_path(path, why)
-				     : tablespace_set_aside(path, why);
+	return restore->facts.is_own
+		   ? backup_tree_remove(&restore->present, path, why)
+		   : tablespace_set_aside(path, why);
 }
 
 bool
 restore_tablespaces_prepare(const struct restore *restore,
-    const struct restore_layout *layout, const char **ret_argv, struct why *why)
+    const struct restore_layout *layout, GPtrArray *argv, struct why *why)
 {
 	char name[TABLESPACE_NAME_MAX];
-	struct owner_euid saved;
-	bool ok = true;
+	bool ok = add_options(restore, layout, argv, why) &&
+		  recovery_node_name(restore, name, why);
+	g_autoptr(OwnerRights) rights = backup_as_owner(&restore->present, why);
 
-	if (!format_options(restore, layout, ret_argv, why) ||
-	    !recovery_node_name(restore, name, why) ||
-	    !act_as_owner(restore, &saved, why))
-		return false;
-	for (size_t i = 0; ok && i < layout->n; i++)
+	for (size_t i = 0; ok && rights != NULL && i < layout->n; i++)
 		ok =
 		    !is_elsewhere(restore, &layout->tablespaces[i]) ||
 		    clear_location(restore, &layout->tablespaces[i], name, why);
-	owner_euid_restore(&saved);
-	return ok;
+	return ok && rights != NULL;
 }
 
 static bool
 link_to_location(const struct restore *restore,
     const struct backup_tablespace *tablespace, struct why *why)
 {
-	char links[PATH_MAX + 16];
-	bool ok;
-	int fd;
+	g_autofree char *links =
+	    g_strconcat(restore->restored.datadir, "/pg_tblspc", NULL);
+	const int fd = open(links, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	const bool ok =
+	    (fd >= 0 && unlinkat(fd, tablespace->oid, 0) == 0 &&
+		symlinkat(tablespace->location, fd, tablespace->oid) == 0 &&
+		fsync(fd) == 0) ||
+	    why_fail(why,
+		"the tablespaces of %.300s cannot be linked to it: %s",
+		restore->restored.datadir, strerror(errno));
 
-	snprintf(
-	    links, sizeof(links), "%s/pg_tblspc", restore->restored.datadir);
-	fd = open(links, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	ok = (fd >= 0 && unlinkat(fd, tablespace->oid, 0) == 0 &&
-		 symlinkat(tablespace->location, fd, tablespace->oid) == 0 &&
-		 fsync(fd) == 0) ||
-	     why_fail(why,
-		 "the tablespaces of %.300s cannot be linked to it: %s",
-		 restore->restored.datadir, strerror(errno));
 	if (fd >= 0)
 		close(fd);
 	return ok;
@@ -282,18 +243,18 @@ place_one(const struct restore *restore,
     const struct backup_tablespace *tablespace, const char *backup_name,
     const char *name, struct why *why)
 {
+	g_autofree char *target = find_target(restore, tablespace);
 	struct tablespace unpacked;
-	char path[2 * PATH_MAX];
+	char path[PATH_MAX];
 
-	find_target(restore, tablespace, path);
-	snprintf(unpacked.location, PATH_MAX, "%.*s", TARGET_MAX, path);
+	TEXT_COPY(unpacked.location, target);
 	if (!tablespace_find_any_files(&unpacked, backup_name, path))
 		return why_fail(why,
 		    "the backup %s lacks the files of the tablespace in %.300s",
 		    restore->source.backup.id, tablespace->location);
 	return link_to_location(restore, tablespace, why) &&
 	       tablespace_move_files(path, tablespace->location, name, why) &&
-	       remove_path(unpacked.location, why);
+	       backup_tree_remove(&restore->present, unpacked.location, why);
 }
 
 /*
@@ -304,28 +265,20 @@ bool
 restore_tablespaces_place(const struct restore *restore,
     const struct restore_layout *layout, struct why *why)
 {
-	static const char *const unwanted[] = { UNUSED, "tablespace_map" };
+	const struct instance *restored = &restore->restored;
+	g_autofree char *unused =
+	    g_build_filename(restored->datadir, UNUSED, NULL);
 	char backup_name[TABLESPACE_NAME_MAX] = "", name[TABLESPACE_NAME_MAX];
-	char path[PATH_MAX + 32];
-	struct owner_euid saved;
-	bool ok = true;
+	bool ok = recovery_node_name(restore, name, why);
+	g_autoptr(OwnerRights) rights = backup_as_owner(&restore->present, why);
 
-	(void)tablespaces_node_name(&restore->restored, backup_name, NULL);
-	if (!recovery_node_name(restore, name, why) ||
-	    !act_as_owner(restore, &saved, why))
-		return false;
-	for (size_t i = 0; ok && i < layout->n; i++)
+	(void)tablespaces_node_name(restored, backup_name, NULL);
+	for (size_t i = 0; ok && rights != NULL && i < layout->n; i++)
 		ok = !is_elsewhere(restore, &layout->tablespaces[i]) ||
 		     place_one(restore, &layout->tablespaces[i], backup_name,
 			 name, why);
-	for (size_t i = 0; ok && i < sizeof(unwanted) / sizeof(unwanted[0]);
-	     i++) {
-		snprintf(path, sizeof(path), "%s/%s", restore->restored.datadir,
-		    unwanted[i]);
-		ok = remove_path(path, why);
-	}
-	owner_euid_restore(&saved);
-	return ok;
+	return ok && backup_tree_remove(&restore->present, unused, why) &&
+	       backup_file_remove(restored, "tablespace_map", why);
 }
 
 bool

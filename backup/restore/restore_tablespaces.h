@@ -11,6 +11,7 @@
 #ifndef BACKUP_RESTORE_RESTORE_TABLESPACES_H
 #define BACKUP_RESTORE_RESTORE_TABLESPACES_H
 
+#include <glib.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,7 +22,6 @@ struct restore;
 struct why;
 
 #define RESTORE_TABLESPACES_MAX 256
-#define RESTORE_OPTIONS_MAX     (RESTORE_TABLESPACES_MAX + BACKUP_EXTERNALS_MAX + 1)
 
 struct restore_layout {
 	struct backup_contents contents;
@@ -38,13 +38,11 @@ bool restore_tablespaces_read(const struct restore *restore,
     struct restore_layout *ret_layout, struct why *why);
 
 /*
- * Writes at most RESTORE_OPTIONS_MAX options for gs_probackup restore into
- * ret_argv, and clears the places into which they unpack tablespaces. The
- * options are valid until the next call.
+ * Adds the options for gs_probackup restore to argv, and clears the places into
+ * which they unpack tablespaces.
  */
 bool restore_tablespaces_prepare(const struct restore *restore,
-    const struct restore_layout *layout, const char **ret_argv,
-    struct why *why);
+    const struct restore_layout *layout, GPtrArray *argv, struct why *why);
 
 /*
  * Moves the tablespaces that gs_probackup has just unpacked to their locations,

@@ -2,20 +2,18 @@
 #include "backup/restore/restore_unpack.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <inttypes.h>
-#include <libgen.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
+#include <unistd.h>
 
+#include "backup/backup_host.h"
 #include "backup/probackup.h"
-#include "backup/restore/restore_last_wal.h"
-#include "backup/restore/restore_mirror.h"
-#include "backup/restore/restore_observe.h"
-#include "backup/restore/restore_recovery.h"
 #include "backup/restore/restore_replay.h"
 #include "backup/restore/restore_result.h"
+#include "backup/restore/restore_steps.h"
 #include "backup/restore/restore_tablespaces.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
@@ -23,20 +21,23 @@
 #include "cli/times.h"
 #include "gauss/decide_room.h"
 #include "gauss/files/kept_copy.h"
+#include "gauss/files/small_file.h"
 #include "gauss/files/tablespaces.h"
-#include "gauss/owner.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_stop.h"
+#include "lib/own_files.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
 #include "lib/tree.h"
 #include "protocol/files.h"
 
-#define TARGET  DATA_FILE_TARGET
-#define RETIRED DATA_FILE_RESTORED_TO
-#define LONG_MS (INT64_C(7) * 24 * 3600 * 1000)
-#define MB      (1024 * 1024)
+#define TARGET      DATA_FILE_TARGET
+#define RETIRED     DATA_FILE_RESTORED_TO
+#define CONTROL     "backup.control"
+#define CONTROL_MAX ((size_t)256 * 1024)
+#define MATCH       (FNM_PATHNAME | FNM_PERIOD)
+#define MB          (1024 * 1024)
 
 static bool
 has_time(
@@ -79,81 +80,27 @@ bool
 restore_unpack_retire(const struct instance *present, struct why *why)
 {
 	char text[TIMES_TEXT_MAX + 1];
-	const ssize_t n = owner_file_read(present, TARGET, text, sizeof(text));
-	int error =
-	    n < 0 ? 0 : owner_file_write(present, RETIRED, text, (size_t)n);
 
-	if (error == 0)
-		error = owner_file_remove(present, TARGET);
-	return error == 0 ||
-	       why_fail(why, TARGET " in %.300s cannot be renamed: %s",
-		   present->datadir, strerror(-error));
+	return (owner_file_read(present, TARGET, text, sizeof(text)) < 0 ||
+		   backup_file_write(present, RETIRED, text, why)) &&
+	       backup_file_remove(present, TARGET, why);
 }
 
 bool
 restore_unpack_forget(const struct instance *present, struct why *why)
 {
-	int error = owner_file_remove(present, RETIRED);
-
-	if (error == 0)
-		error = owner_file_remove(present, TARGET);
-	return error == 0 || why_fail(why, "%.300s cannot be deleted: %s",
-				 present->datadir, strerror(-error));
-}
-
-bool
-restore_unpack_as_owner(
-    const struct restore *restore, const char *const argv[], struct why *why)
-{
-	static struct run tool;
-
-	tool = (struct run){ .argv = argv,
-		.directory = "/",
-		.uid = restore->present.uid,
-		.gid = restore->present.gid,
-		.deadline = moment_after(moment_now(), LONG_MS) };
-	return run(&tool, why);
-}
-
-/* The directory may be missing. ret_device may be NULL. */
-static bool
-measure_disk(const struct instance *owner, const char *directory,
-    struct restore_disk *ret_disk, dev_t *ret_device, struct why *why)
-{
-	char parent[PATH_MAX];
-	struct owner_euid saved;
-	struct statvfs fs = { 0 };
-	struct stat st = { 0 };
-	int error = EPERM;
-
-	TEXT_COPY(parent, directory);
-	if (owner_euid_switch(owner, &saved)) {
-		const char *path =
-		    stat(directory, &st) == 0 ? directory : dirname(parent);
-
-		error =
-		    stat(path, &st) == 0 && statvfs(path, &fs) == 0 ? 0 : errno;
-		owner_euid_restore(&saved);
-	}
-	if (error != 0)
-		return why_fail(why,
-		    "the disk of %.300s cannot be measured: %s", directory,
-		    strerror(error));
-	ret_disk->total_mb = (uint64_t)fs.f_blocks * fs.f_frsize / MB;
-	ret_disk->free_mb = (uint64_t)fs.f_bavail * fs.f_frsize / MB;
-	if (ret_device != NULL)
-		*ret_device = st.st_dev;
-	return true;
+	return backup_file_remove(present, RETIRED, why) &&
+	       backup_file_remove(present, TARGET, why);
 }
 
 static bool
 leaves_room(
     const struct instance *owner, const char *directory, struct why *why)
 {
-	struct restore_disk disk;
+	struct backup_disk disk;
 
-	return !measure_disk(owner, directory, &disk, NULL, NULL) ||
-	       disk.free_mb >= decide_restore_room(&disk, 0) / 2 ||
+	return !backup_disk_measure(owner, directory, &disk, NULL) ||
+	       disk.free_mb >= decide_restore_room(disk.total_mb, 0) / 2 ||
 	       why_fail(why,
 		   "the recovery was stopped, because only %" PRIu64
 		   " MB are left on the disk of %.300s: make room there",
@@ -181,12 +128,12 @@ bool
 restore_unpack_fits(const struct instance *owner, const char *directory,
     uint64_t bytes, struct why *why)
 {
-	struct restore_disk disk;
+	struct backup_disk disk;
 	uint64_t needed_mb;
 
-	if (!measure_disk(owner, directory, &disk, NULL, why))
+	if (!backup_disk_measure(owner, directory, &disk, why))
 		return false;
-	needed_mb = decide_restore_room(&disk, bytes / MB);
+	needed_mb = decide_restore_room(disk.total_mb, bytes / MB);
 	return disk.free_mb >= needed_mb ||
 	       why_fail(why,
 		   "the backup needs %" PRIu64 " MB in %.300s, but %" PRIu64
@@ -197,12 +144,10 @@ restore_unpack_fits(const struct instance *owner, const char *directory,
 static bool
 is_on_device(const struct restore *restore, const char *directory, dev_t device)
 {
-	struct restore_disk disk;
-	dev_t found;
+	struct backup_disk disk;
 
-	return measure_disk(
-		   &restore->present, directory, &disk, &found, NULL) &&
-	       found == device;
+	return backup_disk_measure(&restore->present, directory, &disk, NULL) &&
+	       disk.device == device;
 }
 
 /* Returns the bytes of the tablespaces that are unpacked on this device. */
@@ -227,14 +172,13 @@ static bool
 fits_on_disk(const struct restore *restore, const struct restore_layout *layout,
     const char *directory, uint64_t wal_bytes, struct why *why)
 {
-	struct restore_disk disk;
+	struct backup_disk disk;
 	uint64_t bytes;
-	dev_t device;
 
-	if (!measure_disk(&restore->present, directory, &disk, &device, why))
+	if (!backup_disk_measure(&restore->present, directory, &disk, why))
 		return false;
-	bytes = tablespace_bytes(restore, layout, device);
-	if (is_on_device(restore, restore->restored.datadir, device))
+	bytes = tablespace_bytes(restore, layout, disk.device);
+	if (is_on_device(restore, restore->restored.datadir, disk.device))
 		bytes +=
 		    (uint64_t)restore->source.backup.restored_bytes + wal_bytes;
 	return restore_unpack_fits(&restore->present, directory, bytes, why);
@@ -259,6 +203,129 @@ has_room(const struct restore *restore, const struct restore_layout *layout,
 	    restore, layout, restore->restored.datadir, wal_bytes, why);
 }
 
+/*
+ * gs_probackup writes a lock and a status into each backup that it unpacks, and
+ * fails if the storage is full or read-only. So its catalog is the "mirror", a
+ * tree of links in /run.
+ */
+
+/* Paths in the catalog that gs_probackup may write, and does not need. */
+static bool
+is_left_out(const char *path)
+{
+	return strcmp(path, "/log") == 0 ||
+	       fnmatch("/backups/*/*/*.pid", path, MATCH) == 0 ||
+	       fnmatch("/backups/*/*/*.tmp", path, MATCH) == 0;
+}
+
+/* Returns true for a directory that leads to the control files of a backup. */
+static bool
+is_mirrored_whole(
+    const struct backup_place *place, const char *path, const char *from)
+{
+	const char *instance = place->backups + strlen(place->catalog);
+	struct stat st;
+
+	return strcmp(path, "/backups") == 0 || strcmp(path, instance) == 0 ||
+	       (g_str_has_prefix(path, instance) &&
+		   fnmatch("/*", path + strlen(instance), MATCH) == 0 &&
+		   stat(from, &st) == 0 && S_ISDIR(st.st_mode));
+}
+
+/*
+ * Mirrors the content of a directory of the catalog. Returns 0 or -errno. What
+ * cannot be read is left out, and gs_probackup reports what it lacks.
+ */
+static int
+/* NOLINTNEXTLINE(misc-no-recursion) */
+mirror_directory(
+    const struct backup_place *place, const char *mirror, const char *below)
+{
+	g_autofree char *source = g_strconcat(place->catalog, below, NULL);
+	g_autofree char *target = g_strconcat(mirror, below, NULL);
+	g_autofree char *control = g_malloc(CONTROL_MAX);
+	g_auto(GStrv) names = backup_directory_names(NULL, source);
+	int error = 0;
+
+	for (char **name = names; error == 0 && name != NULL && *name != NULL;
+	     name++) {
+		g_autofree char *path = g_strconcat(below, "/", *name, NULL);
+		g_autofree char *from = g_strconcat(place->catalog, path, NULL);
+		g_autofree char *to = g_strconcat(mirror, path, NULL);
+		ssize_t n;
+
+		if (fnmatch("/backups/*/*/" CONTROL, path, MATCH) == 0) {
+			n = small_file_read(
+			    source, CONTROL, control, CONTROL_MAX);
+			error = n < 0 ? 0
+				      : small_file_write(target, CONTROL,
+					    control, (size_t)n);
+		} else if (is_mirrored_whole(place, path, from))
+			error = mkdir(to, 0700) != 0
+				    ? -errno
+				    : mirror_directory(place, mirror, path);
+		else if (!is_left_out(path) && symlink(from, to) != 0)
+			error = -errno;
+	}
+	return error;
+}
+
+/* Replaces the mirror that an interrupted command has left. */
+static bool
+make_mirror(const struct restore *restore, const char *mirror, struct why *why)
+{
+	const struct instance *owner = &restore->present;
+	int error = own_directory_make(OWN_DIRECTORY_RUN);
+
+	if (error == 0)
+		error = tree_remove(mirror);
+	if (error == 0)
+		error = owner_directory_make_as_root(
+		    mirror, owner->uid, owner->gid);
+	if (error == 0) {
+		g_autoptr(OwnerRights) rights = backup_as_owner(owner, NULL);
+
+		error =
+		    rights == NULL
+			? -errno
+			: mirror_directory(&restore->source.place, mirror, "");
+	}
+	return error == 0 || why_fail(why, "%.300s cannot be created: %s",
+				 mirror, strerror(-error));
+}
+
+/*
+ * Copies gs_probackup's verdict on corrupt backups into the real catalog.
+ * Returns false if there is none, or if it cannot be written.
+ */
+static bool
+pass_on_damage(const struct restore *restore, const char *mirror)
+{
+	const struct backup_place *place = &restore->source.place;
+	g_autoptr(OwnerRights) rights =
+	    backup_as_owner(&restore->present, NULL);
+	g_autofree char *backups =
+	    g_build_filename(mirror, "backups", place->instance, NULL);
+	g_autofree char *control = g_malloc(CONTROL_MAX);
+	g_auto(GStrv) ids = backup_directory_names(&restore->present, backups);
+	bool is_noted = false;
+
+	for (char **id = ids; rights != NULL && id != NULL && *id != NULL;
+	     id++) {
+		g_autofree char *copy = g_build_filename(backups, *id, NULL);
+		g_autofree char *real =
+		    g_build_filename(place->backups, *id, NULL);
+		const ssize_t n =
+		    small_file_read(copy, CONTROL, control, CONTROL_MAX);
+
+		if (n > 0 && (strstr(control, "\nstatus = CORRUPT") != NULL ||
+				 strstr(control, "\nstatus = ORPHAN") != NULL))
+			is_noted |= small_file_write(
+					real, CONTROL, control, (size_t)n) == 0;
+	}
+	return is_noted;
+}
+
 static bool
 run_probackup(const struct restore *restore, const char *argv[],
     const char *mirror, bool *ret_is_damaged, struct why *why)
@@ -270,7 +337,7 @@ run_probackup(const struct restore *restore, const char *argv[],
 	progress_begin_logged(
 	    "waiting for the backup to be checked and unpacked");
 	ok = probackup_run(
-	    &restore->present, argv, LONG_MS, &tool, &report, why);
+	    &restore->present, argv, BACKUP_LONG_MS, &tool, &report, why);
 	progress_end();
 	if (ok)
 		return true;
@@ -280,21 +347,11 @@ run_probackup(const struct restore *restore, const char *argv[],
 	why_prefix(why, "gs_probackup cannot unpack the backup %s",
 	    restore->source.backup.id);
 	/* The next attempt skips a backup that is marked as corrupt. */
-	if (*ret_is_damaged && restore_mirror_pass_on_damage(restore, mirror) &&
+	if (*ret_is_damaged && pass_on_damage(restore, mirror) &&
 	    !restore->order.is_trial)
 		(void)TEXT_APPEND(why->text,
 		    _(" Repeat the command to use an earlier backup"));
 	return false;
-}
-
-static bool
-write_file(const struct instance *directory, const char *name, const char *text,
-    struct why *why)
-{
-	int error = owner_file_write(directory, name, text, strlen(text));
-
-	return error == 0 || why_fail(why, "%s in %.300s cannot be written: %s",
-				 name, directory->datadir, strerror(-error));
 }
 
 static bool
@@ -304,7 +361,7 @@ write_time(
 	char utc[TIMES_TEXT_MAX], text[TIMES_TEXT_MAX + 1];
 
 	snprintf(text, sizeof(text), "%s\n", times_utc(time, utc));
-	return write_file(directory, TARGET, text, why);
+	return backup_file_write(directory, TARGET, text, why);
 }
 
 bool
@@ -329,7 +386,8 @@ write_target(const struct restore *restore, struct why *why)
 	    restore->source.place.archive, point[0] != '\0' ? "name" : "time",
 	    point[0] != '\0' ? point : times_text(restore->order.time, time));
 	return restore_replay_forget(&restore->restored, why) &&
-	       write_file(&restore->restored, "recovery.conf", text, why) &&
+	       backup_file_write(
+		   &restore->restored, "recovery.conf", text, why) &&
 	       write_time(&restore->restored, restore->order.time, why);
 }
 
@@ -357,17 +415,20 @@ static bool
 unpack(const struct restore *restore, const struct restore_layout *layout,
     const char *mirror, bool *ret_is_damaged, struct why *why)
 {
-	enum { NFIXED = 12 };
 	const struct restore_source *source = &restore->source;
 	char time[TIMES_TEXT_MAX];
-	const char *argv[NFIXED + RESTORE_OPTIONS_MAX + 1] = { "gs_probackup",
-		"restore", "-B", mirror, "--instance", source->place.instance,
-		"-i", source->backup.id, "-D", restore->restored.datadir,
-		"--progress", probackup_threads_option() };
+	g_autoptr(GPtrArray) argv = g_ptr_array_new_with_free_func(g_free);
+	const char *const fixed[] = { "gs_probackup", "restore", "-B", mirror,
+		"--instance", source->place.instance, "-i", source->backup.id,
+		"-D", restore->restored.datadir, "--progress",
+		probackup_threads_option() };
 	bool uses_own_wal;
 
-	if (!restore_tablespaces_prepare(restore, layout, argv + NFIXED, why))
+	for (size_t i = 0; i < G_N_ELEMENTS(fixed); i++)
+		g_ptr_array_add(argv, g_strdup(fixed[i]));
+	if (!restore_tablespaces_prepare(restore, layout, argv, why))
 		return false;
+	g_ptr_array_add(argv, NULL);
 	/*
 	 * For a restore inside the data directory the database is stopped by
 	 * now, so it cannot archive any more WAL.
@@ -379,7 +440,8 @@ unpack(const struct restore *restore, const struct restore_layout *layout,
 	    source->backup.id, times_seconds(source->backup.recovery_s, time),
 	    restore->restored.datadir);
 	(void)fflush(stdout);
-	return run_probackup(restore, argv, mirror, ret_is_damaged, why) &&
+	return run_probackup(restore, (const char **)(void *)argv->pdata,
+		   mirror, ret_is_damaged, why) &&
 	       restore_tablespaces_place(restore, layout, why) &&
 	       (!uses_own_wal || restore_last_wal_copy(restore, why)) &&
 	       write_target(restore, why);
@@ -409,7 +471,9 @@ restore_unpack_measure(const struct restore *restore, int64_t *ret_mb,
 enum unpack_result
 restore_unpack_locked(const struct restore *restore, struct why *why)
 {
-	char mirror[PATH_MAX];
+	g_autofree char *mirror = g_strdup_printf(
+	    OWN_DIRECTORY_RUN "/%s.%s-catalog", restore->resource.name,
+	    restore->order.is_trial ? "trial" : "restore");
 	bool ok, is_damaged = false;
 
 	if (!restore_recovery_suits_path(restore->restored.datadir, why))
@@ -418,7 +482,7 @@ restore_unpack_locked(const struct restore *restore, struct why *why)
 		return UNPACK_BAD_BACKUP;
 	if (!has_room(restore, &source_layout, 0, why))
 		return UNPACK_NO_ROOM;
-	ok = restore_mirror_make(restore, mirror, why) &&
+	ok = make_mirror(restore, mirror, why) &&
 	     unpack(restore, &source_layout, mirror, &is_damaged, why);
 	(void)tree_remove(mirror);
 	if (ok)
@@ -453,10 +517,7 @@ bool
 restore_unpack_discard(const struct restore *restore, struct why *why)
 {
 	const struct instance *directory = &restore->restored;
-	const char *const argv[] = { "rm", "-rf", "--one-file-system", "--",
-		directory->datadir, NULL };
 	char quoted[SHELL_WORDS_PATH_MAX];
-	int error;
 	bool ok;
 
 	shell_words_path(directory->datadir, quoted);
@@ -464,14 +525,13 @@ restore_unpack_discard(const struct restore *restore, struct why *why)
 		return why_fail(why,
 		    "an earlier attempt is open for reading: run gaussha copy close %.300s",
 		    quoted);
-	error = owner_file_remove(directory, TARGET);
-	if (error != 0)
-		return why_fail(why, "%.300s cannot be deleted: %s",
-		    directory->datadir, strerror(-error));
+	if (!backup_file_remove(directory, TARGET, why))
+		return false;
 	progress_begin("deleting the unpacked backup");
 	ok = server_stop_alone(directory, SERVER_STOP_AT_ONCE, why) &&
 	     tablespaces_remove_private(directory, why) &&
-	     restore_unpack_as_owner(restore, argv, why);
+	     backup_system_run(&restore->present, why, "rm", "-rf",
+		 "--one-file-system", "--", directory->datadir, NULL);
 	progress_end();
 	return ok;
 }

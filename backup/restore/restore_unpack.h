@@ -107,8 +107,4 @@ bool restore_unpack_discard(const struct restore *restore, struct why *why);
 bool restore_unpack_leaves_room(
     const struct instance *directory, struct why *why);
 
-/* Runs a program of the system as the database's owner, for hours if needed. */
-bool restore_unpack_as_owner(
-    const struct restore *restore, const char *const argv[], struct why *why);
-
 #endif

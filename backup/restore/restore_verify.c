@@ -1,28 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "backup/restore/restore_verify.h"
+#include "backup/restore/restore_steps.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "backup/backup_host.h"
 #include "backup/backup_owner.h"
-#include "backup/restore/restore_observe.h"
 #include "backup/restore/restore_result.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
-#include "gauss/instance.h"
-#include "gauss/owner.h"
-#include "gauss/sessions/session.h"
-#include "lib/why.h"
 
-/* The mark DAMAGED or another character, and then the reason. */
-#define NOTE    "gaussha-check"
-#define DAMAGED '!'
-/* The administrator watches a restore, and can interrupt it. */
-#define RESTORE_MS (INT64_C(7) * 24 * 3600 * 1000)
-#define LOGIN_MS   300000
-#define SQL_MAX    2048
+/* A note has this mark or another character, and then the reason. */
+#define DAMAGED  '!'
+#define LOGIN_MS 300000
+#define SQL_MAX  2048
 /* More relations that were not read are only counted. */
 #define NAMED_MAX 20
 /* relkind of a table and of a materialized view. */
@@ -114,7 +107,7 @@ read_relation(struct verification *state, const char *name, char kind,
 	}
 	return ok ? READ_SOUND
 		  : decide_proof_error(
-			session_sqlstate(state->session), why->text);
+			session_sqlstate(state->session), why_code(why));
 }
 
 static bool
@@ -184,7 +177,7 @@ note_database_failure(struct verification *state, const struct session *session,
     const char *name, struct why *why)
 {
 	const enum read_result result = decide_proof_error(
-	    session != NULL ? session_sqlstate(session) : "", why->text);
+	    session != NULL ? session_sqlstate(session) : "", why_code(why));
 
 	why_prefix(why, "the database %.64s cannot be read", name);
 	return note_failure(state, result, why);
@@ -273,13 +266,10 @@ static bool
 write_note(const struct instance *recovered, enum read_result result,
     const struct why *reason, struct why *why)
 {
-	char text[WHY_MAX + 1];
-	const int n = snprintf(text, sizeof(text), "%c%s",
-	    result == READ_DAMAGED ? DAMAGED : '?', reason->text);
-	const int error = owner_file_write(recovered, NOTE, text, (size_t)n);
+	g_autofree char *text = g_strdup_printf(
+	    "%c%s", result == READ_DAMAGED ? DAMAGED : '?', reason->text);
 
-	return error == 0 || why_fail(why, "%s in %.300s cannot be written: %s",
-				 NOTE, recovered->datadir, strerror(-error));
+	return backup_file_write(recovered, RESTORE_VERIFY_NOTE, text, why);
 }
 
 /* The note is written first, so that an interruption cannot skip the check. */
@@ -295,39 +285,23 @@ restore_verify_and_note(const struct restore *restore, struct why *why)
 		return false;
 	paused = translate_pause();
 	result = restore_verify(
-	    recovered, moment_after(moment_now(), RESTORE_MS), &reason);
+	    recovered, moment_after(moment_now(), BACKUP_LONG_MS), &reason);
 	translate_resume(paused);
 	return result == READ_SOUND
-		   ? restore_verify_forget(recovered, why)
+		   ? backup_file_remove(recovered, RESTORE_VERIFY_NOTE, why)
 		   : write_note(recovered, result, &reason, why);
 }
 
-/* Returns true for damage, and false if the check has not ended. */
-static bool
-read_note(const struct instance *recovered, struct why *ret_reason)
-{
-	char text[WHY_MAX + 2];
-	const bool has_note =
-	    owner_file_read(recovered, NOTE, text, sizeof(text)) > 0;
-
-	why_set(ret_reason, "%s", has_note ? text + 1 : "");
-	return has_note && text[0] == DAMAGED;
-}
-
-void
+bool
 restore_verify_read_note(
     const struct instance *recovered, struct why *ret_reason)
 {
-	(void)read_note(recovered, ret_reason);
-}
+	char text[WHY_MAX + 2];
+	const bool has_note = owner_file_read(recovered, RESTORE_VERIFY_NOTE,
+				  text, sizeof(text)) > 0;
 
-bool
-restore_verify_forget(const struct instance *recovered, struct why *why)
-{
-	const int error = owner_file_remove(recovered, NOTE);
-
-	return error == 0 || why_fail(why, "%.300s cannot be deleted: %s", NOTE,
-				 strerror(-error));
+	why_set(ret_reason, "%s", has_note ? text + 1 : "");
+	return has_note && text[0] == DAMAGED;
 }
 
 void
@@ -345,7 +319,7 @@ restore_verify_blame(const struct restore *restore,
 		why = language_is_chinese()
 			  ? (struct why){ "its replay has met a damaged page" }
 			  : *failure;
-	else if (!read_note(&restore->restored, &why))
+	else if (!restore_verify_read_note(&restore->restored, &why))
 		return;
 	snprintf(proof.node, sizeof(proof.node), "%.63s", restore->node);
 	backup_text_append(proof.failure, why.text);

@@ -7,6 +7,7 @@
 #ifndef CLI_CHECK_CHECK_DATABASE_H
 #define CLI_CHECK_CHECK_DATABASE_H
 
+#include "backup/wal_archived.h"
 #include "cli/check/check_region.h"
 #include "cli/check/check_server_files.h"
 #include "cli/check/check_watchdog.h"
@@ -14,7 +15,6 @@
 #include "gauss/settings/hba.h"
 #include "gauss/settings/replconninfo.h"
 #include "gauss/settings/setting_table.h"
-#include "gauss/wal/wal_files.h"
 #include "lib/why.h"
 
 struct check_corosync;

@@ -11,7 +11,6 @@
 #include "gauss/programs/owner_process.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/translate.h"
-#include "protocol/storage_claim.h"
 
 #define ARCHIVE_MS  5000
 #define RESPONSE_MS 10000
@@ -33,13 +32,12 @@ find_gap(const struct instance *instance, const void *directory,
  * it. A child process lists the archive, because a network disk may hang.
  */
 static void
-observe_archive(const struct instance *instance, const char *command,
-    const char *destination, struct check_database *database)
+observe_archive(const struct instance *instance, const char *directory,
+    struct check_database *database)
 {
 	struct archived_gap *gap = &database->archive_gap;
-	char directory[PATH_MAX];
 
-	if (!wal_archived_destination(destination, command, directory) ||
+	if (directory[0] == '\0' ||
 	    !backup_storage_responds(
 		instance, directory, RESPONSE_MS, &database->archive_silence))
 		return;
@@ -64,21 +62,17 @@ find_problems(const struct instance *instance, const void *archive,
 }
 
 static void
-observe_storage(const struct instance *instance, const char *command,
-    const char *timeout, struct check_database *database)
+observe_storage(const struct instance *instance,
+    const struct backup_archiving *archiving, struct check_database *database)
 {
 	struct check_storage_problems *problems = &database->storage_problems;
-	char archive[PATH_MAX];
-	double timeout_s;
+	const char *archive = archiving->directory;
 
-	if (strncmp(command, STORAGE_COMMAND_BEGIN,
-		strlen(STORAGE_COMMAND_BEGIN)) != 0 ||
-	    !wal_archived_directory(command, archive))
+	if (archiving->identifier == 0 || archive[0] == '\0')
 		return;
 	snprintf(database->storage, sizeof(database->storage), "%.*s",
 	    (int)(strrchr(archive, '/') - archive), archive);
-	database->archives_without_limit =
-	    !conf_value_integer(timeout, "s", &timeout_s) || timeout_s < 1;
+	database->archives_without_limit = archiving->timeout_s < 1;
 	if (database->archive_silence.text[0] != '\0')
 		return;
 	(void)owner_call(instance, find_problems, archive,
@@ -92,34 +86,28 @@ void
 check_observe_wal(
     const struct instance *instance, struct check_database *database)
 {
-	enum { MODE, COMMAND, DEST, TIMEOUT, LEVEL, SLOT_LOG, TARGET };
+	enum { LEVEL, SLOT_LOG, TARGET };
 	struct conf_setting settings[] = {
-		[MODE] = { .name = "archive_mode" },
-		[COMMAND] = { .name = "archive_command" },
-		[DEST] = { .name = "archive_dest" },
-		[TIMEOUT] = { .name = "archive_timeout" },
 		[LEVEL] = { .name = "wal_level" },
 		[SLOT_LOG] = { .name = "enable_slot_log" },
 		[TARGET] = { .name = "recovery_time_target" },
 	};
+	struct backup_archiving archiving;
 	struct why why;
 
-	if (!conf_file_read(instance, "postgresql.conf", settings,
+	if (!backup_archiving_read(instance, NULL, &archiving, NULL) ||
+	    !conf_file_read(instance, "postgresql.conf", settings,
 		G_N_ELEMENTS(settings), &why))
 		return;
 	/*
 	 * openGauss copies archive_mode to the other nodes, but not
 	 * archive_command.
 	 */
-	database->archives_nowhere = conf_value_is_on(settings[MODE].value) &&
-				     settings[COMMAND].value[0] == '\0' &&
-				     settings[DEST].value[0] == '\0';
-	if (conf_value_is_on(settings[MODE].value)) {
-		observe_archive(instance, settings[COMMAND].value,
-		    settings[DEST].value, database);
-		observe_storage(instance, settings[COMMAND].value,
-		    settings[TIMEOUT].value, database);
-	}
+	database->archives_nowhere =
+	    archiving.is_on && archiving.present[0] == '\0';
+	if (archiving.is_on)
+		observe_archive(instance, archiving.directory, database);
+	observe_storage(instance, &archiving, database);
 	database->loses_slots =
 	    strcasecmp(settings[LEVEL].value, "logical") == 0 &&
 	    !conf_value_is_on(settings[SLOT_LOG].value);

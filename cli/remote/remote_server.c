@@ -5,9 +5,7 @@
 #include <string.h>
 
 #include "backup/backup_setup.h"
-#include "backup/restore/restore_last_wal.h"
-#include "backup/restore/restore_nodes.h"
-#include "backup/restore/restore_part.h"
+#include "backup/restore/restore_steps.h"
 #include "cli/check/check_result.h"
 #include "cli/remote/envelope.h"
 #include "cli/remote/remote_commands.h"

@@ -2,7 +2,6 @@
 #include "cli/upgrade/upgrade_cluster.h"
 
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/admin/command_restart.h"
@@ -14,16 +13,7 @@
 #include "cli/terminal/output.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/text.h"
-
-static bool
-is_same_directory(const char *one, const char *other)
-{
-	struct stat a, b;
-
-	return strcmp(one, other) == 0 ||
-	       (stat(one, &a) == 0 && stat(other, &b) == 0 &&
-		   a.st_dev == b.st_dev && a.st_ino == b.st_ino);
-}
+#include "lib/tree.h"
 
 static bool
 observe_resource(
@@ -48,7 +38,7 @@ observe_resource(
 	for (unsigned i = 0; i < cib->ndatabases; i++)
 		facts->shares_programs |=
 		    &cib->databases[i] != resource &&
-		    is_same_directory(
+		    tree_is_same(
 			cib->databases[i].gausshome, resource->gausshome);
 	return true;
 }

@@ -29,6 +29,9 @@ bool server_text_want_password(const char *message);
  */
 bool server_text_is_damage(const char *message);
 
+/* Returns true if a login has failed because of a damaged database. */
+bool server_text_is_damaged_login(const char *message);
+
 /*
  * Shortens an error message of libpq to one line for users, without libpq's
  * prefix, the SQLSTATE and the source location. Truncates it to size.

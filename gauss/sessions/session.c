@@ -229,6 +229,8 @@ explain_failure(
 	else
 		why_set(why, "the database on %s port %u says: %s",
 		    target->host, target->port, sentence);
+	if (server_text_is_damaged_login(sentence))
+		why_set_code(why, WHY_DAMAGED);
 	return failure;
 }
 

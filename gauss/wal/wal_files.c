@@ -14,6 +14,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/why.h"
@@ -237,6 +238,35 @@ wal_archive_resume(const struct instance *instance, struct lsn from,
 	if (status != NULL)
 		closedir(status);
 	return ok;
+}
+
+bool
+wal_archived_directory(const char *command, char ret_directory[PATH_MAX])
+{
+	const char *end = strstr(command, "/%f"), *begin = end;
+
+	if (end == NULL)
+		return false;
+	while (begin > command && strchr(" \t\"'<>=", begin[-1]) == NULL)
+		begin--;
+	if (begin == end || begin[0] != '/' || end - begin >= PATH_MAX)
+		return false;
+	snprintf(ret_directory, PATH_MAX, "%.*s", (int)(end - begin), begin);
+	return true;
+}
+
+int
+wal_archived_note_promotion(
+    const char *directory, time_t time, uint64_t term, struct lsn fork)
+{
+	char name[96], text[2];
+
+	snprintf(name, sizeof(name),
+	    STORAGE_PREFIX_PROMOTED "%lld-term-%" PRIu64 "-at-%016" PRIX64,
+	    (long long)time, term, fork.bytes);
+	return small_file_read_head(directory, name, text, sizeof(text)) >= 0
+		   ? 0
+		   : small_file_write(directory, name, "", 0);
 }
 
 #define FILE_MB 16

@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "gauss/lsn.h"
-#include "gauss/wal/wal_displaced.h"
+#include "gauss/wal/wal_files.h"
 
 enum wal_kind {
 	WAL_OTHER,

@@ -8,13 +8,12 @@
 
 #include "backup/backup_tablespaces.h"
 #include "backup/restore/restore_result.h"
+#include "backup/restore/wal_cut.h"
+#include "backup/wal_archived.h"
+#include "backup/wal_displaced.h"
+#include "backup/wal_ends.h"
 #include "cli/times.h"
 #include "gauss/files/kept_copy.h"
-#include "gauss/wal/wal_cut.h"
-#include "gauss/wal/wal_displaced.h"
-#include "gauss/wal/wal_ends.h"
-#include "gauss/wal/wal_files.h"
-#include "gauss/wal/wal_history.h"
 #include "lib/text.h"
 
 #define TEXT_MAX 8192

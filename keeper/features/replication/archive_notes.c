@@ -12,8 +12,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/markers/restore_files.h"
 #include "gauss/owner.h"
-#include "gauss/wal/wal_displaced.h"
-#include "gauss/wal/wal_history.h"
+#include "gauss/wal/wal_files.h"
 #include "keeper/keeper.h"
 
 /* For this long after a promotion the displaced files are searched too, which
@@ -133,14 +132,12 @@ archive_notes_write(const struct database *database,
 	for (unsigned i = 0; i < database->history.n && error == 0; i++) {
 		const struct promotion_entry *entry =
 		    &database->history.entries[i];
-		const struct archived_file note = { .time = entry->when_s,
-			.term = entry->term,
-			.fork = entry->lsn };
 
 		if (archive_notes_follows_restore(
 			&database->history, i, &mark) &&
 		    begins_history(database, owner, archive, i))
-			error = wal_history_note_promotion(archive, &note);
+			error = wal_archived_note_promotion(
+			    archive, entry->when_s, entry->term, entry->lsn);
 	}
 	owner_euid_restore(&saved);
 	return error == 0 ||

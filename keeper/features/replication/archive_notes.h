@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * archive_notes.h - notes in the WAL archive each promotion that begins a new
- * history: gauss/wal/wal_history.h.
+ * history: backup/wal_archived.h.
  */
 #ifndef KEEPER_FEATURES_REPLICATION_ARCHIVE_NOTES_H
 #define KEEPER_FEATURES_REPLICATION_ARCHIVE_NOTES_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "backup/backup_list.h"
 
-#include "gauss/wal/wal_ends.h"
+#include "backup/wal_ends.h"
 #include "tests/unit/check.h"
 
 #define WAL(n) ((struct lsn){ (n)*WAL_ARCHIVE_FILE_BYTES })

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "gauss/wal/wal_files.h"
+#include "backup/wal_archived.h"
 #include "lib/text.h"
 #include "tests/unit/check.h"
 

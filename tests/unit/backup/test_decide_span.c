@@ -4,8 +4,8 @@
 #include <stdlib.h>
 
 #include "backup/backup_catalog.h"
-#include "gauss/wal/wal_ends.h"
-#include "gauss/wal/wal_files.h"
+#include "backup/wal_archived.h"
+#include "backup/wal_ends.h"
 #include "lib/text.h"
 #include "tests/unit/check.h"
 

@@ -5,9 +5,9 @@
 
 #include "backup/backup_storage.h"
 #include "backup/decide_span.h"
+#include "backup/wal_displaced.h"
 #include "cli/cluster/json_table.h"
 #include "gauss/owner.h"
-#include "gauss/wal/wal_displaced.h"
 #include "lib/run.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"

@@ -10,7 +10,7 @@
 
 #include "backup/backup_storage.h"
 #include "backup/decide_backup.h"
-#include "gauss/wal/wal_files.h"
+#include "backup/wal_archived.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"

@@ -1,12 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* gaussha restore, interrupted at every step in a simulated cluster. */
 #include "backup/restore/restore_datadir.h"
-#include "backup/restore/restore_follow.h"
-#include "backup/restore/restore_nodes.h"
-#include "backup/restore/restore_observe.h"
-#include "backup/restore/restore_part.h"
-#include "backup/restore/restore_recovery.h"
 #include "backup/restore/restore_result.h"
+#include "backup/restore/restore_steps.h"
 #include "backup/restore/restore_tablespaces.h"
 #include "backup/restore/restore_unpack.h"
 #include "cli/arguments.h"

@@ -2,6 +2,7 @@
 #include "backup/restore/decide_proof.h"
 
 #include "backup/probackup.h"
+#include "gauss/sessions/server_text.h"
 #include "tests/unit/check.h"
 
 #define OUTCOME(...) decide_proof_outcome(&(struct proof_facts){ __VA_ARGS__ })
@@ -64,8 +65,10 @@ only_signs_of_damage_are_damage(void)
 	};
 
 	for (size_t i = 0; i < sizeof(errors) / sizeof(errors[0]); i++)
-		CHECK_EQ(
-		    decide_proof_error(errors[i].sqlstate, errors[i].message),
+		CHECK_EQ(decide_proof_error(errors[i].sqlstate,
+			     server_text_is_damaged_login(errors[i].message)
+				 ? WHY_DAMAGED
+				 : WHY_GENERIC),
 		    errors[i].result);
 }
 

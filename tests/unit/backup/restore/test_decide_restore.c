@@ -165,12 +165,8 @@ a_recovered_directory_takes_no_other_target(void)
 static void
 room_is_left_for_the_running_database(void)
 {
-	CHECK_EQ(decide_restore_room(
-		     &(struct restore_disk){ .total_mb = 5000 }, 1000),
-	    1200);
-	CHECK_EQ(decide_restore_room(
-		     &(struct restore_disk){ .total_mb = 9000000 }, 1000),
-	    3148);
+	CHECK_EQ(decide_restore_room(5000, 1000), 1200);
+	CHECK_EQ(decide_restore_room(9000000, 1000), 3148);
 }
 
 static void

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/wal/wal_files.h"
+#include "backup/wal_archived.h"
 
 #include "lib/why.h"
 #include "tests/unit/check.h"

@@ -10,8 +10,8 @@
  * wrong. If the order is restored by leaving out one run, but not by leaving
  * out the other, that decides. Otherwise the cut is doubtful.
  */
-#ifndef GAUSS_WAL_WAL_CUT_H
-#define GAUSS_WAL_WAL_CUT_H
+#ifndef BACKUP_RESTORE_WAL_CUT_H
+#define BACKUP_RESTORE_WAL_CUT_H
 
 #include <stdbool.h>
 #include <stdint.h>

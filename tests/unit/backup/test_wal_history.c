@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/wal/wal_history.h"
+#include "backup/wal_archived.h"
 
-#include "gauss/wal/wal_verify.h"
+#include "backup/backup_gap.h"
 #include "tests/unit/gauss/wal/wal_scratch.h"
 
 #define WAL      "0000000100000000000000"
@@ -57,8 +57,12 @@ a_promotion_is_noted_with_its_term_and_position(void)
 		.time = 500, .term = 7, .fork = { 0x3000400 }
 	};
 
-	CHECK_EQ(wal_history_note_promotion(scratch.datadir, &note), 0);
-	CHECK_EQ(wal_history_note_promotion(scratch.datadir, &note), 0);
+	CHECK_EQ(wal_archived_note_promotion(
+		     scratch.datadir, note.time, note.term, note.fork),
+	    0);
+	CHECK_EQ(wal_archived_note_promotion(
+		     scratch.datadir, note.time, note.term, note.fork),
+	    0);
 	CHECK(scratch_has(&scratch, PROMOTED));
 	list();
 	note = wal_history_start(&archive, 500);
@@ -130,7 +134,7 @@ gap(void)
 	const struct instance owner = scratch_instance(&scratch);
 
 	list();
-	wal_verify_archive(&owner, scratch.datadir, 1, &archive);
+	backup_gap_verify(&owner, scratch.datadir, 1, &archive);
 	wal_archived_find_gap(&archive, &found);
 	return found.nmissing != 0 ? found.first + strlen(WAL) : "";
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/wal/wal_ends.h"
+#include "backup/wal_ends.h"
 
 #include <utime.h>
 

@@ -6,14 +6,15 @@
  * time at which a file was archived proves nothing: the archiver may have been
  * seconds or hours behind.
  */
-#ifndef GAUSS_WAL_WAL_ENDS_H
-#define GAUSS_WAL_WAL_ENDS_H
+#ifndef BACKUP_WAL_ENDS_H
+#define BACKUP_WAL_ENDS_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <time.h>
 
+#include "backup/wal_archived.h"
 #include "gauss/wal/wal_records.h"
 
 /* The commits and rollbacks in one WAL file. Starts as all zeros, except for

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/wal/wal_ends.h"
+#include "backup/wal_ends.h"
 
-#include <stdlib.h>
-#include <sys/param.h>
 #include <unistd.h>
 
+#include "backup/backup_host.h"
+#include "backup/wal_archived.h"
 #include "gauss/files/small_file.h"
-#include "gauss/owner.h"
-#include "gauss/wal/wal_history.h"
 
 #define MILLION 1000000
 
@@ -99,25 +97,20 @@ read_reach(const struct ends_view *view, size_t first, size_t last)
 	return reach_s;
 }
 
-static bool
+static void
 add_end(const struct ends_view *view, size_t first, size_t last,
     struct wal_ends *ends)
 {
-	struct wal_end *more =
-	    reallocarray(ends->ends, ends->n + 1, sizeof(*more));
 	struct wal_end end = { view->before_s, view->files[first]->begin,
 		view->files[last]->begin, .reach_s = WAL_END_UNKNOWN };
 
-	if (more == NULL)
-		return false;
 	for (size_t i = last + 1; i < view->n && !end.has_gap; i++)
 		end.has_gap =
 		    !is_newer(view, i) && view->files[i]->time >= view->since_s;
 	if (end.has_gap || view->before_s != 0 || view->request->wants_present)
 		end.reach_s = read_reach(view, first, last);
-	ends->ends = more;
-	more[ends->n++] = end;
-	return true;
+	ends->ends = g_renew(struct wal_end, ends->ends, ends->n + 1);
+	ends->ends[ends->n++] = end;
 }
 
 /* Returns the first position after `begin` that has any file, or 0. */
@@ -172,7 +165,7 @@ choose_files(struct ends_view *view)
 	}
 }
 
-static bool
+static void
 add_view(const struct ends_view *view, struct wal_ends *ends)
 {
 	for (size_t first = 0, last; first < view->n; first = last + 1) {
@@ -181,61 +174,36 @@ add_view(const struct ends_view *view, struct wal_ends *ends)
 			continue;
 		while (follows(view, last + 1) && !is_newer(view, last + 1))
 			last++;
-		if (!add_end(view, first, last, ends))
-			return false;
+		add_end(view, first, last, ends);
 	}
-	return true;
-}
-
-static time_t
-restore_after(const struct wal_ends_request *request, time_t time_s)
-{
-	const time_t noted_s =
-	    wal_archived_restore_after(request->archive, time_s);
-	const time_t last_s = request->last_restore_s;
-
-	return last_s > time_s && (noted_s == 0 || last_s < noted_s) ? last_s
-								     : noted_s;
-}
-
-static bool
-read_ends(const struct wal_ends_request *request, struct wal_ends *ends)
-{
-	const size_t n = request->archive->n + request->archive->ndisplaced;
-	struct ends_view view = { .request = request,
-		.files = calloc(n + 1, sizeof(const struct archived_file *)) };
-	bool ok = view.files != NULL;
-
-	while (ok) {
-		view.before_s = restore_after(request, view.since_s);
-		choose_files(&view);
-		ok = add_view(&view, ends);
-		if (view.before_s == 0)
-			break;
-		view.since_s = view.before_s;
-	}
-	free(view.files);
-	return ok;
 }
 
 bool
 wal_ends_read(const struct instance *owner,
     const struct wal_ends_request *request, struct wal_ends *ret_ends)
 {
-	struct owner_euid saved;
-	bool ok;
+	const struct archived_wal *archive = request->archive;
+	g_autoptr(OwnerRights) rights = backup_as_owner(owner, NULL);
+	g_autofree const struct archived_file **files = g_new(
+	    const struct archived_file *, archive->n + archive->ndisplaced + 1);
+	struct ends_view view = { .request = request, .files = files };
 
 	*ret_ends = (struct wal_ends){ 0 };
-	if (!owner_euid_switch(owner, &saved))
+	if (rights == NULL)
 		return false;
-	ok = read_ends(request, ret_ends);
-	owner_euid_restore(&saved);
-	return ok;
+	do {
+		view.since_s = view.before_s;
+		view.before_s = wal_archived_next_history(
+		    archive, request->last_restore_s, view.since_s);
+		choose_files(&view);
+		add_view(&view, ret_ends);
+	} while (view.before_s != 0);
+	return true;
 }
 
 void
 wal_ends_done(struct wal_ends *ends)
 {
-	free(ends->ends);
+	g_free(ends->ends);
 	*ends = (struct wal_ends){ 0 };
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/wal/wal_cut.h"
+#include "backup/restore/wal_cut.h"
 
 #include <sys/param.h>
 

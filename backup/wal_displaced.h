@@ -8,16 +8,14 @@
  * the database has written to the same archive, which GaussHA versions before
  * 0.8.0 allowed, and either file may come from that copy.
  */
-#ifndef GAUSS_WAL_WAL_DISPLACED_H
-#define GAUSS_WAL_WAL_DISPLACED_H
+#ifndef BACKUP_WAL_DISPLACED_H
+#define BACKUP_WAL_DISPLACED_H
 
 #include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
 
-#include "gauss/wal/wal_files.h"
-
-#define WAL_PAGE_BYTES 8192
+#include "backup/wal_archived.h"
 
 /*
  * A summary of one version of an archived WAL file. Initialize it with zeros.

@@ -1,55 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * wal_archived.c - lists a WAL archive, and judges its files: struct
- * archived_wal in wal_files.h.
- */
-#include <dirent.h>
+#include "backup/wal_archived.h"
+
 #include <errno.h>
 #include <fnmatch.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backup/backup_host.h"
+#include "backup/wal_displaced.h"
 #include "gauss/files/small_file.h"
-#include "gauss/owner.h"
-#include "gauss/wal/wal_displaced.h"
-#include "gauss/wal/wal_files.h"
-#include "gauss/wal/wal_history.h"
 #include "gauss/wal/wal_page.h"
+#include "lib/text.h"
 
-#define NAME_DIGITS   (WAL_ARCHIVE_NAME_MAX - 1)
-#define FILES_AT_ONCE 4096
+#define NAME_DIGITS (WAL_ARCHIVE_NAME_MAX - 1)
 /* A newest file that is short may be written for this long. */
 #define COPY_S 60
-
-bool
-wal_archived_directory(const char *command, char ret_directory[PATH_MAX])
-{
-	const char *end = strstr(command, "/%f"), *begin = end;
-
-	if (end == NULL)
-		return false;
-	while (begin > command && strchr(" \t\"'<>=", begin[-1]) == NULL)
-		begin--;
-	if (begin == end || begin[0] != '/' || end - begin >= PATH_MAX)
-		return false;
-	snprintf(ret_directory, PATH_MAX, "%.*s", (int)(end - begin), begin);
-	return true;
-}
-
-bool
-wal_archived_destination(
-    const char *dest, const char *command, char ret_directory[PATH_MAX])
-{
-	if (dest[0] == '\0')
-		return wal_archived_directory(command, ret_directory);
-	return dest[0] == '/' &&
-	       snprintf(ret_directory, PATH_MAX, "%s", dest) < PATH_MAX;
-}
 
 static bool
 is_displaced(const char *name)
@@ -61,13 +30,8 @@ is_displaced(const char *name)
 static bool
 is_compressed(const char *name)
 {
-	static const char *const suffixes[] = { ".gz", ".bz2", ".xz", ".zst",
-		".lz4" };
-
-	for (size_t i = 0; i < sizeof(suffixes) / sizeof(suffixes[0]); i++)
-		if (strcmp(name + NAME_DIGITS, suffixes[i]) == 0)
-			return true;
-	return false;
+	return name[NAME_DIGITS] == '.' &&
+	       text_has_word(".gz .bz2 .xz .zst .lz4", name + NAME_DIGITS);
 }
 
 static bool
@@ -84,22 +48,6 @@ parse_archived_name(const char *name, struct archived_file *ret_file)
 	return wal_archive_parse_name(
 		   name, name + NAME_DIGITS, &ret_file->begin) &&
 	       ret_file->begin.bytes != 0;
-}
-
-static bool
-add_archived(
-    struct archived_file **files, size_t *n, const struct archived_file *file)
-{
-	if (*n % FILES_AT_ONCE == 0) {
-		struct archived_file *more =
-		    reallocarray(*files, *n + FILES_AT_ONCE, sizeof(*file));
-
-		if (more == NULL)
-			return false;
-		*files = more;
-	}
-	(*files)[(*n)++] = *file;
-	return true;
 }
 
 static int
@@ -131,33 +79,26 @@ struct listing {
 static bool
 list_names(struct listing *listing)
 {
+	g_auto(GStrv) names = backup_directory_names(NULL, listing->path);
 	struct archived_wal *archive = listing->archive;
-	DIR *directory = opendir(listing->path);
-	bool ok = directory != NULL;
 	struct archived_file file;
 
-	while (ok) {
-		const struct dirent *entry;
-
-		errno = 0;
-		entry = readdir(directory);
-		if (entry == NULL) {
-			ok = errno == 0;
-			break;
-		}
-		(void)sscanf(entry->d_name, WAL_ARCHIVED_MARK "%20" SCNu64,
+	if (names == NULL)
+		return false;
+	archive->files = g_new(struct archived_file, g_strv_length(names));
+	archive->displaced = g_new(struct archived_file, g_strv_length(names));
+	for (char **name = names; *name != NULL; name++) {
+		(void)sscanf(*name, WAL_ARCHIVED_MARK "%20" SCNu64,
 		    &listing->identifier);
-		if (!parse_archived_name(entry->d_name, &file))
+		if (!parse_archived_name(*name, &file))
 			continue;
-		ok = file.begin.bytes != 0 && is_displaced(file.name)
-			 ? add_archived(
-			       &archive->displaced, &archive->ndisplaced, &file)
-			 : add_archived(&archive->files, &archive->n, &file);
+		if (file.begin.bytes != 0 && is_displaced(file.name))
+			archive->displaced[archive->ndisplaced++] = file;
+		else
+			archive->files[archive->n++] = file;
 	}
-	if (directory != NULL)
-		closedir(directory);
 	sort_archived(archive->files, archive->n);
-	return ok;
+	return true;
 }
 
 static bool
@@ -277,20 +218,12 @@ bool
 wal_archived_read_from(const struct instance *instance, const char *directory,
     struct lsn from, struct archived_wal *ret_archive)
 {
-	struct listing listing = { .path = directory,
-		.from = wal_archive_file_begin(from) };
-	struct owner_euid saved_ids;
-	bool ok;
+	g_autoptr(OwnerRights) rights = backup_as_owner(instance, NULL);
+	struct listing listing = { directory, wal_archive_file_begin(from),
+		ret_archive, 0 };
 
 	*ret_archive = (struct archived_wal){ 0 };
-	listing.archive = ret_archive;
-	if (!owner_euid_switch(instance, &saved_ids))
-		return false;
-	ok = list_archive(&listing);
-	owner_euid_restore(&saved_ids);
-	if (!ok)
-		wal_archived_done(ret_archive);
-	return ok;
+	return rights != NULL && list_archive(&listing);
 }
 
 bool
@@ -304,8 +237,8 @@ wal_archived_read(const struct instance *instance, const char *directory,
 void
 wal_archived_done(struct archived_wal *archive)
 {
-	free(archive->files);
-	free(archive->displaced);
+	g_free(archive->files);
+	g_free(archive->displaced);
 	*archive = (struct archived_wal){ 0 };
 }
 
@@ -371,6 +304,18 @@ wal_archived_restore_after(const struct archived_wal *archive, time_t time)
 	return first;
 }
 
+time_t
+wal_archived_next_history(
+    const struct archived_wal *archive, time_t last_restore_s, time_t time)
+{
+	const time_t noted_s = wal_archived_restore_after(archive, time);
+
+	return last_restore_s > time &&
+		       (noted_s == 0 || last_restore_s < noted_s)
+		   ? last_restore_s
+		   : noted_s;
+}
+
 size_t
 wal_archived_count_beyond(
     const struct archived_wal *archive, struct lsn end, time_t until)
@@ -390,4 +335,168 @@ wal_archived_count_beyond(
 			n += file->time >= since && file->time < until;
 	}
 	return n;
+}
+
+#define RESTORED STORAGE_PREFIX_RESTORED
+
+int
+wal_archived_note_target(const struct instance *instance, const char *directory,
+    time_t restore_s, time_t target_s)
+{
+	g_autofree char *name = g_strdup_printf(
+	    RESTORED "%lld-to-%lld", (long long)restore_s, (long long)target_s);
+	g_autoptr(OwnerRights) rights = backup_as_owner(instance, NULL);
+
+	return rights != NULL ? small_file_write(directory, name, "", 0)
+			      : -errno;
+}
+
+bool
+wal_history_parse_note(const char *name, struct archived_file *ret_note)
+{
+	uint64_t time_s = 0, target_s = 0;
+
+	*ret_note = (struct archived_file){ 0 };
+	if (sscanf(name, RESTORED "%12" SCNu64 "-to-%12" SCNu64, &time_s,
+		&target_s) < 1 &&
+	    (sscanf(name,
+		 STORAGE_PREFIX_PROMOTED "%12" SCNu64 "-term-%18" SCNu64
+					 "-at-%16" SCNx64,
+		 &time_s, &ret_note->term, &ret_note->fork.bytes) != 3 ||
+		ret_note->term == 0))
+		return false;
+	ret_note->time = (time_t)time_s;
+	ret_note->target = (time_t)target_s;
+	return ret_note->time > 0 && ret_note->target >= 0;
+}
+
+static size_t
+count_notes(const struct archived_wal *archive)
+{
+	size_t n = 0;
+
+	while (n < archive->n && archive->files[n].begin.bytes == 0)
+		n++;
+	return n;
+}
+
+/*
+ * Orders the notes of one second. A restore has two notes, of which one has the
+ * target. It comes last, because no promotion's fork applies to restored data.
+ */
+static bool
+follows(const struct archived_file *note, const struct archived_file *other)
+{
+	if (note->time != other->time)
+		return note->time > other->time;
+	if (note->term == 0)
+		return other->term != 0 || note->target != 0;
+	return other->term != 0 && note->term > other->term;
+}
+
+struct archived_file
+wal_history_start(const struct archived_wal *archive, time_t time_s)
+{
+	struct archived_file last = { 0 };
+
+	for (size_t i = 0, n = count_notes(archive); i < n; i++)
+		if (archive->files[i].time <= time_s &&
+		    follows(&archive->files[i], &last))
+			last = archive->files[i];
+	return last;
+}
+
+static bool
+is_beyond_fork(const struct archived_file *note, struct lsn begin)
+{
+	return note->term != 0 &&
+	       lsn_cmp(begin, wal_archive_file_begin(note->fork)) >= 0;
+}
+
+/*
+ * Only the two adjacent notes are compared with the file, because terms can
+ * begin anew with a restore.
+ */
+static void
+correct_time(const struct archived_wal *archive, struct archived_file *file)
+{
+	const struct archived_file start =
+	    wal_history_start(archive, file->time);
+	const struct archived_file end = wal_history_start(
+	    archive, wal_archived_restore_after(archive, file->time - 1));
+
+	if (file->begin.bytes == 0 || file->term == 0)
+		return;
+	if (is_beyond_fork(&start, file->begin) && file->term < start.term)
+		file->time = start.time - 1;
+	else if (is_beyond_fork(&end, file->begin) && file->term >= end.term)
+		file->time = end.time + 1;
+}
+
+void
+wal_history_correct_times(struct archived_wal *archive)
+{
+	for (size_t i = 0; i < archive->n; i++)
+		correct_time(archive, &archive->files[i]);
+	for (size_t i = 0; i < archive->ndisplaced; i++)
+		correct_time(archive, &archive->displaced[i]);
+}
+
+/* Returns the index of the first file that does not precede `begin`. */
+static size_t
+find_first(const struct archived_file *files, size_t n, struct lsn begin)
+{
+	size_t low = 0;
+
+	while (low < n) {
+		const size_t middle = low + (n - low) / 2;
+
+		if (lsn_cmp(files[middle].begin, begin) < 0)
+			low = middle + 1;
+		else
+			n = middle;
+	}
+	return low;
+}
+
+/*
+ * Applies a list of versions to the choice. The last one from before the end of
+ * the history wins. Otherwise the first later one does, because the next
+ * primary archives the WAL that was still waiting.
+ */
+static const struct archived_file *
+choose_among(const struct archived_file *files, size_t n, time_t before_s,
+    struct lsn begin, const struct archived_file *chosen)
+{
+	for (size_t i = find_first(files, n, begin);
+	     i < n && lsn_cmp(files[i].begin, begin) == 0; i++)
+		if (chosen == NULL || before_s == 0 ||
+		    files[i].time <= before_s)
+			chosen = &files[i];
+	return chosen;
+}
+
+const struct archived_file *
+wal_history_choose(
+    const struct archived_wal *archive, time_t before_s, struct lsn begin)
+{
+	const struct archived_file start = wal_history_start(
+	    archive, before_s != 0 ? before_s - 1 : INT64_MAX);
+	const struct archived_file end = wal_history_start(archive, before_s);
+	const struct archived_file *chosen = NULL;
+
+	if (begin.bytes == 0)
+		return NULL;
+	if (before_s != 0)
+		chosen = choose_among(archive->displaced, archive->ndisplaced,
+		    before_s, begin, NULL);
+	chosen =
+	    choose_among(archive->files, archive->n, before_s, begin, chosen);
+	if (chosen == NULL ||
+	    (is_beyond_fork(&start, begin) && chosen->time < start.time))
+		return NULL;
+	return end.time == before_s && end.term != 0 &&
+		       lsn_cmp(begin, end.fork) >= 0 && chosen->time > before_s
+		   ? NULL
+		   : chosen;
 }

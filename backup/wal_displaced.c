@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/wal/wal_displaced.h"
+#include "backup/wal_displaced.h"
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backup/backup_host.h"
+#include "backup/wal_archived.h"
 #include "gauss/files/small_file.h"
-#include "gauss/owner.h"
-#include "gauss/wal/wal_history.h"
 #include "gauss/wal/wal_page.h"
 #include "lib/fnv1a.h"
 
@@ -121,15 +120,14 @@ wal_displaced_find(const struct instance *owner,
     const struct wal_replayed *replayed, char ret_name[WAL_DISPLACED_NAME_MAX])
 {
 	const struct archived_wal *archive = replayed->archive;
-	struct owner_euid saved;
+	g_autoptr(OwnerRights) rights = backup_as_owner(owner, NULL);
 
 	ret_name[0] = '\0';
-	if (!owner_euid_switch(owner, &saved))
+	if (rights == NULL)
 		return false;
 	for (size_t i = 0; i < archive->ndisplaced && ret_name[0] == '\0'; i++)
 		if (is_suspect(replayed, i))
 			snprintf(ret_name, WAL_DISPLACED_NAME_MAX, "%s",
 			    archive->displaced[i].name);
-	owner_euid_restore(&saved);
 	return ret_name[0] != '\0';
 }
