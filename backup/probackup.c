@@ -116,12 +116,16 @@ probackup_run(const struct instance *owner, const char *argv[],
     int64_t timeout_ms, struct run *ret_tool, struct probackup_report *report,
     struct why *why)
 {
-	static char program[OWNER_RUN_PROGRAM_MAX];
+	char program[OWNER_RUN_PROGRAM_MAX];
+	const char *name = argv[0];
+	bool ok;
 
 	owner_run_prepare(owner, argv, moment_after(moment_now(), timeout_ms),
 	    program, ret_tool);
 	ret_tool->keeps_end = true;
 	ret_tool->on_line = probackup_read_line;
 	ret_tool->context = report;
-	return run(ret_tool, why);
+	ok = run(ret_tool, why);
+	argv[0] = name; /* it had the full path, and the caller may free it */
+	return ok;
 }
