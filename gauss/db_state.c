@@ -9,121 +9,103 @@
  * that.
  */
 
-const char *
-db_role_text(enum role role)
-{
-	switch (role) {
-	case ROLE_NORMAL:
-		return "Normal";
-	case ROLE_PRIMARY:
-		return "Primary";
-	case ROLE_STANDBY:
-		return "Standby";
-	case ROLE_CASCADE_STANDBY:
-		return "Cascade Standby";
-	case ROLE_MAIN_STANDBY:
-		return "Main Standby";
-	case ROLE_PENDING:
-		return "Pending";
-	case ROLE_UNKNOWN:
-		break;
-	}
-	return "Unknown";
-}
-
-enum role
-db_role_parse(const char *word)
-{
-	for (int i = ROLE_NORMAL; word != NULL && i <= ROLE_PENDING; i++)
-		if (strcmp(word, db_role_text((enum role)i)) == 0)
-			return (enum role)i;
-	return ROLE_UNKNOWN;
-}
-
 /*
  * Returns the state's name as openGauss spells it. db_state_parse() relies on
  * that.
  */
-
-const char *
-db_state_text(enum db_state state)
-{
-	switch (state) {
-	case DB_STATE_NORMAL:
-		return "Normal";
-	case DB_STATE_NEED_REPAIR:
-		return "Need repair";
-	case DB_STATE_STARTING:
-		return "Starting";
-	case DB_STATE_WAIT_PROMOTING:
-		return "Wait promoting";
-	case DB_STATE_DEMOTING:
-		return "Demoting";
-	case DB_STATE_PROMOTING:
-		return "Promoting";
-	case DB_STATE_BUILDING:
-		return "Building";
-	case DB_STATE_CATCHUP:
-		return "Catchup";
-	case DB_STATE_COREDUMP:
-		return "Coredump";
-	case DB_STATE_UNKNOWN:
-		break;
-	}
-	return "Unknown";
-}
-
-enum db_state
-db_state_parse(const char *word)
-{
-	for (int i = DB_STATE_NORMAL; word != NULL && i <= DB_STATE_COREDUMP;
-	     i++)
-		if (strcmp(word, db_state_text((enum db_state)i)) == 0)
-			return (enum db_state)i;
-	return DB_STATE_UNKNOWN;
-}
 
 /*
  * Returns the reason's text as openGauss spells it. db_detail_parse() relies on
  * that.
  */
 
+/* The names are spelt as openGauss spells them. */
+
+static const char *const roles[] = {
+	[ROLE_UNKNOWN] = "Unknown",
+	[ROLE_NORMAL] = "Normal",
+	[ROLE_PRIMARY] = "Primary",
+	[ROLE_STANDBY] = "Standby",
+	[ROLE_CASCADE_STANDBY] = "Cascade Standby",
+	[ROLE_MAIN_STANDBY] = "Main Standby",
+	[ROLE_PENDING] = "Pending",
+};
+
+static const char *const states[] = {
+	[DB_STATE_UNKNOWN] = "Unknown",
+	[DB_STATE_NORMAL] = "Normal",
+	[DB_STATE_NEED_REPAIR] = "Need repair",
+	[DB_STATE_STARTING] = "Starting",
+	[DB_STATE_WAIT_PROMOTING] = "Wait promoting",
+	[DB_STATE_DEMOTING] = "Demoting",
+	[DB_STATE_PROMOTING] = "Promoting",
+	[DB_STATE_BUILDING] = "Building",
+	[DB_STATE_CATCHUP] = "Catchup",
+	[DB_STATE_COREDUMP] = "Coredump",
+};
+
+static const char *const details[] = {
+	[DETAIL_UNKNOWN] = "Unknown",
+	[DETAIL_NORMAL] = "Normal",
+	[DETAIL_CONNECTING] = "Connecting...",
+	[DETAIL_DISCONNECTED] = "Disconnected",
+	[DETAIL_WAL_SEGMENT_REMOVED] = "WAL segment removed",
+	[DETAIL_VERSION_NOT_MATCHED] = "Version not matched",
+	[DETAIL_MODE_NOT_MATCHED] = "Mode not matched",
+	[DETAIL_SYSTEM_ID_NOT_MATCHED] = "System id not matched",
+	[DETAIL_TIMELINE_NOT_MATCHED] = "Timeline not matched",
+	[DETAIL_DCF_LOG_LOSS] = "DCF log loss",
+};
+
+#define COUNT(names) (sizeof(names) / sizeof((names)[0]))
+/* A value may come from a newer release. */
+#define NAME_OF(names, value)                                                  \
+	(names)[(size_t)(value) < COUNT(names) ? (size_t)(value) : 0]
+
+/* Returns the word's index, or 0, which stands for an unknown one. */
+static unsigned
+find_name(const char *const names[], unsigned n, const char *word)
+{
+	for (unsigned i = 0; word != NULL && i < n; i++)
+		if (strcmp(word, names[i]) == 0)
+			return i;
+	return 0;
+}
+
+const char *
+db_role_text(enum role role)
+{
+	return NAME_OF(roles, role);
+}
+
+enum role
+db_role_parse(const char *word)
+{
+	return find_name(roles, COUNT(roles), word);
+}
+
+const char *
+db_state_text(enum db_state state)
+{
+	return NAME_OF(states, state);
+}
+
+enum db_state
+db_state_parse(const char *word)
+{
+	return find_name(states, COUNT(states), word);
+}
+
 const char *
 db_detail_text(enum detail detail)
 {
-	switch (detail) {
-	case DETAIL_NORMAL:
-		return "Normal";
-	case DETAIL_CONNECTING:
-		return "Connecting...";
-	case DETAIL_DISCONNECTED:
-		return "Disconnected";
-	case DETAIL_WAL_SEGMENT_REMOVED:
-		return "WAL segment removed";
-	case DETAIL_VERSION_NOT_MATCHED:
-		return "Version not matched";
-	case DETAIL_MODE_NOT_MATCHED:
-		return "Mode not matched";
-	case DETAIL_SYSTEM_ID_NOT_MATCHED:
-		return "System id not matched";
-	case DETAIL_TIMELINE_NOT_MATCHED:
-		return "Timeline not matched";
-	case DETAIL_DCF_LOG_LOSS:
-		return "DCF log loss";
-	case DETAIL_UNKNOWN:
-		break;
-	}
-	return "Unknown";
+	return NAME_OF(details, detail);
 }
 
 enum detail
 db_detail_parse(const char *word)
 {
-	for (int i = DETAIL_NORMAL; word != NULL && i <= DETAIL_DCF_LOG_LOSS;
-	     i++)
-		if (strcmp(word, db_detail_text((enum detail)i)) == 0)
-			return (enum detail)i;
-	return DETAIL_UNKNOWN;
+	return find_name(details, COUNT(details), word);
 }
 
 bool

@@ -37,8 +37,7 @@ enum defect_kind {
 	DEFECT_FAILED,   /* the last start has failed */
 	/*
 	 * Standbys could not follow this node as the primary, because of its
-	 * max_locks_per_transaction or max_replication_slots. This kind exists
-	 * since GaussHA 0.7.0.
+	 * max_locks_per_transaction or max_replication_slots.
 	 */
 	DEFECT_LIMITS,
 	DEFECT_UNKNOWN, /* a kind that only a newer GaussHA version knows */

@@ -2,7 +2,6 @@
 #include "gauss/instance.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,10 +14,10 @@
 #include "gauss/files/trusted_path.h"
 #include "gauss/owner.h"
 #include "gauss/programs/installation.h"
-#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/account.h"
+#include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -90,15 +89,12 @@ explain_no_data_directory(
 static bool
 is_data_directory(const struct instance *instance, const struct stat *st)
 {
-	char path[PATH_MAX + 16];
-
 	if (!S_ISDIR(st->st_mode))
 		return false;
 	if (st->st_uid != 0)
 		return owner_file_exists(instance, "PG_VERSION") ||
 		       is_being_built(instance);
-	snprintf(path, sizeof(path), "%s/PG_VERSION", instance->datadir);
-	return access(path, F_OK) == 0;
+	return access(OWNER_PATH(instance, "PG_VERSION"), F_OK) == 0;
 }
 
 /* Resolves links as the owner: root may have no access to a network disk. */
@@ -106,20 +102,12 @@ static bool
 resolve_datadir(const char *datadir, const struct account *user,
     struct instance *instance, struct stat *ret_st)
 {
-	struct owner_euid saved_ids;
-	bool is_found;
-	int error;
-
 	instance->uid = user->uid;
 	instance->gid = user->gid;
-	if (user->uid != 0 && !owner_euid_switch(instance, &saved_ids))
-		return false;
-	is_found = trusted_path_find(datadir, instance->datadir, ret_st);
-	error = errno;
-	if (user->uid != 0)
-		owner_euid_restore(&saved_ids);
-	errno = error;
-	return is_found;
+	if (user->uid == 0)
+		return trusted_path_find(datadir, instance->datadir, ret_st);
+	AS_OWNER_OR(instance, return false);
+	return trusted_path_find(datadir, instance->datadir, ret_st);
 }
 
 static enum ocf_status
@@ -183,21 +171,6 @@ check_owner(const struct instance *instance, const struct stat *st,
 	return OCF_SUCCESS;
 }
 
-/*
- * Checks that the directory belongs to the user who is known to run the
- * database, because the path may now lead to another user's database.
- */
-static enum ocf_status
-check_user(const struct instance *instance, const struct account *user,
-    const struct account *owner, struct why *why)
-{
-	if (user->uid == 0 || user->uid == owner->uid)
-		return OCF_SUCCESS;
-	why_set(why, "the database runs as %s, but %s now has the data of %s",
-	    user->name, instance->datadir, owner->name);
-	return OCF_ERR_PERM;
-}
-
 static enum ocf_status
 find_owner(struct instance *instance, const struct account *user,
     const struct stat *st, struct why *why)
@@ -207,25 +180,19 @@ find_owner(struct instance *instance, const struct account *user,
 	enum ocf_status status =
 	    check_owner(instance, st, is_known ? &owner : NULL, why);
 
-	if (status == OCF_SUCCESS)
-		status = check_user(instance, user, &owner, why);
 	if (status != OCF_SUCCESS)
 		return status;
+	/* The path may now lead to another user's database. */
+	if (user->uid != 0 && user->uid != owner.uid) {
+		why_set(why,
+		    "the database runs as %s, but %s now has the data of %s",
+		    user->name, instance->datadir, owner.name);
+		return OCF_ERR_PERM;
+	}
 	strcpy(instance->owner, owner.name);
 	strcpy(instance->home, owner.home);
 	instance->uid = owner.uid;
 	instance->gid = owner.gid;
-	return OCF_SUCCESS;
-}
-
-static enum ocf_status
-set_gausshome(const char *gausshome, struct instance *instance, struct why *why)
-{
-	if (gausshome[0] != '/' || strlen(gausshome) >= PATH_MAX) {
-		why_set(why, "gausshome %s is not an absolute path", gausshome);
-		return OCF_ERR_CONFIGURED;
-	}
-	strcpy(instance->gausshome, gausshome);
 	return OCF_SUCCESS;
 }
 
@@ -294,28 +261,6 @@ struct instance_location {
 	bool has_programs;
 };
 
-/*
- * Reads the settings while a child process checks openGauss's programs in
- * GAUSSHOME. If both fail, the error about the programs is returned.
- */
-static enum ocf_status
-inspect_datadir(const struct instance_location *location,
-    struct instance *instance, struct why *why)
-{
-	struct installation_check check;
-	enum ocf_status status, programs = OCF_SUCCESS;
-
-	if (!location->has_programs)
-		installation_begin(instance, &check);
-	status = read_settings(instance, location->port, why);
-	if (status == OCF_SUCCESS &&
-	    !instance_storage_is_supported(instance, why))
-		status = OCF_ERR_INSTALLED;
-	if (!location->has_programs)
-		programs = installation_end(instance, &check, why);
-	return programs != OCF_SUCCESS ? programs : status;
-}
-
 static enum ocf_status
 open_location(const struct instance_location *location,
     struct instance *ret_instance, struct why *why)
@@ -333,10 +278,21 @@ open_location(const struct instance_location *location,
 	status = find_datadir(location->datadir, &user, &instance, &st, why);
 	if (status == OCF_SUCCESS)
 		status = find_owner(&instance, &user, &st, why);
+	if (status != OCF_SUCCESS)
+		return status;
+	if (location->gausshome[0] != '/' ||
+	    TEXT_COPY(instance.gausshome, location->gausshome) >= PATH_MAX) {
+		why_set(why, "gausshome %s is not an absolute path",
+		    location->gausshome);
+		return OCF_ERR_CONFIGURED;
+	}
+	if (!location->has_programs)
+		status = installation_check(&instance, why);
 	if (status == OCF_SUCCESS)
-		status = set_gausshome(location->gausshome, &instance, why);
-	if (status == OCF_SUCCESS)
-		status = inspect_datadir(location, &instance, why);
+		status = read_settings(&instance, location->port, why);
+	if (status == OCF_SUCCESS &&
+	    !instance_storage_is_supported(&instance, why))
+		status = OCF_ERR_INSTALLED;
 	if (status == OCF_SUCCESS)
 		*ret_instance = instance;
 	return status;
@@ -413,7 +369,8 @@ open_running(
 
 	if (realpath(location->datadir, instance.datadir) == NULL)
 		TEXT_COPY(instance.datadir, location->datadir);
-	if (!proc_find_occupant(instance.datadir, location->uid, &occupant) ||
+	if (!process_find_occupant(
+		instance.datadir, location->uid, &occupant) ||
 	    !name_occupant(&occupant, &instance) ||
 	    (location->uid == 0 && !trusted_path_leads_to(location->datadir,
 				       instance.datadir, instance.uid)))
@@ -499,17 +456,12 @@ instance_environment(const struct instance *instance)
 bool
 instance_close_directory(const struct instance *instance)
 {
-	struct owner_euid saved_ids;
 	struct stat st;
-	bool is_closed;
 
-	if (!owner_euid_switch(instance, &saved_ids))
-		return false;
-	is_closed = stat(instance->datadir, &st) == 0 &&
-		    (st.st_mode & (S_IRWXG | S_IRWXO)) != 0 &&
-		    chmod(instance->datadir, S_IRWXU) == 0;
-	owner_euid_restore(&saved_ids);
-	return is_closed;
+	AS_OWNER_OR(instance, return false);
+	return stat(instance->datadir, &st) == 0 &&
+	       (st.st_mode & (S_IRWXG | S_IRWXO)) != 0 &&
+	       chmod(instance->datadir, S_IRWXU) == 0;
 }
 
 /*
@@ -523,22 +475,17 @@ instance_close_directory(const struct instance *instance)
 static bool
 has_build_deleted_files(const struct instance *instance)
 {
-	struct owner_euid saved_ids;
 	struct state_file state;
 	struct stat begun;
-	bool has_deleted;
 
 	if (server_build_pid_read(instance) <= 0 ||
 	    owner_file_stat(instance, SERVER_BUILD_PID_FILE, &begun) != 0 ||
-	    !server_state_file_read(instance, &state) || !state.is_full_build ||
-	    !owner_euid_switch(instance, &saved_ids))
+	    !server_state_file_read(instance, &state) || !state.is_full_build)
 		return false;
-	has_deleted =
-	    owner_file_stat(instance, "pg_xlog", &(struct stat){ 0 }) ==
-		-ENOENT ||
-	    outside_parts_have_changed(instance->datadir, &begun.st_mtim);
-	owner_euid_restore(&saved_ids);
-	return has_deleted;
+	AS_OWNER_OR(instance, return false);
+	return owner_file_stat(instance, "pg_xlog", &(struct stat){ 0 }) ==
+		   -ENOENT ||
+	       outside_parts_have_changed(instance->datadir, &begun.st_mtim);
 }
 
 bool
@@ -551,60 +498,33 @@ instance_is_half_built(const struct instance *instance)
 bool
 instance_mark_half_built(const struct instance *instance, struct why *why)
 {
-	int error;
-
-	if (owner_file_exists(instance, SERVER_BUILD_MARKER) ||
-	    !has_build_deleted_files(instance))
-		return true;
-	error = owner_file_write(instance, SERVER_BUILD_MARKER, "", 0);
-	return error == 0 ||
-	       why_fail(why, SERVER_BUILD_MARKER " in %s cannot be written: %s",
-		   instance->datadir, strerror(-error));
+	return owner_file_exists(instance, SERVER_BUILD_MARKER) ||
+	       !has_build_deleted_files(instance) ||
+	       owner_file_store(instance, SERVER_BUILD_MARKER, "", 0, why);
 }
 
 static bool
-remove_signal_file(int directory, const char *name)
-{
-	return unlinkat(directory, name, 0) == 0 || errno == ENOENT;
-}
-
-static bool
-remove_signal_files(const char *datadir)
+remove_signal_files(const struct instance *instance)
 {
 	static const char *const names[] = { "failover", "switchover",
 		"switchover_timeout", "primary", "standby", "cascade_standby",
 		"term_file" };
-	int directory = open(datadir, O_RDONLY | O_DIRECTORY | O_CLOEXEC),
-	    error;
-	bool removed = directory >= 0;
+	SCOPED_FD fd = -1;
 
-	for (size_t i = 0; removed && i < sizeof(names) / sizeof(names[0]); i++)
-		removed = remove_signal_file(directory, names[i]);
+	AS_OWNER_OR(instance, return false);
+	fd = file_open_dir(instance->datadir);
+	for (size_t i = 0; fd >= 0 && i < sizeof(names) / sizeof(names[0]); i++)
+		if (unlinkat(fd, names[i], 0) != 0 && errno != ENOENT)
+			return false;
 	/* Otherwise a removed file could reappear after a power failure, and
 	 * promote the server. */
-	removed = removed && fsync(directory) == 0;
-	error = errno;
-	if (directory >= 0)
-		close(directory);
-	errno = error;
-	return removed;
+	return fd >= 0 && fsync(fd) == 0;
 }
 
 bool
 instance_remove_signal_files(const struct instance *instance, struct why *why)
 {
-	struct owner_euid saved_ids;
-	bool is_removed = owner_euid_switch(instance, &saved_ids);
-	int error;
-
-	if (is_removed) {
-		is_removed = remove_signal_files(instance->datadir);
-		error = errno;
-		owner_euid_restore(&saved_ids);
-		errno = error;
-	}
-	if (!is_removed)
-		why_set(why, "cannot remove signal files from %s: %s",
-		    instance->datadir, strerror(errno));
-	return is_removed;
+	return remove_signal_files(instance) ||
+	       why_fail(why, "cannot remove signal files from %s: %s",
+		   instance->datadir, strerror(errno));
 }

@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/owner.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
 #include <limits.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -17,6 +15,8 @@
 #include "gauss/files/trusted_path.h"
 #include "gauss/instance.h"
 #include "lib/account.h"
+#include "lib/file.h"
+#include "lib/why.h"
 
 const struct account_groups *
 owner_groups(const struct instance *instance)
@@ -83,6 +83,13 @@ owner_euid_switch(
 }
 
 bool
+owner_fail(struct why *why)
+{
+	return why_fail(
+	    why, "cannot act as the database's owner: %s", strerror(errno));
+}
+
+bool
 owner_find(const char *datadir, struct instance *ret_instance)
 {
 	struct stat st;
@@ -96,50 +103,49 @@ owner_find(const char *datadir, struct instance *ret_instance)
 	return true;
 }
 
-static const char *
-directory_of(const struct instance *instance, const char *name)
+char *
+owner_path(const struct instance *instance, const char *name,
+    char ret_path[PATH_MAX + 1])
 {
-	return name[0] == '/' ? "" : instance->datadir;
+	return name[0] == '/'
+		   ? file_path(ret_path, "%s", name)
+		   : file_path(ret_path, "%s/%s", instance->datadir, name);
 }
 
 ssize_t
 owner_file_read(
     const struct instance *instance, const char *name, char *buf, size_t size)
 {
-	struct owner_euid saved_ids;
-	ssize_t n;
-
-	if (!owner_euid_switch(instance, &saved_ids))
-		return -errno;
-	n = small_file_read(directory_of(instance, name), name, buf, size);
-	owner_euid_restore(&saved_ids);
-	return n;
+	AS_OWNER_OR(instance, return -errno);
+	return small_file_read(
+	    name[0] == '/' ? "" : instance->datadir, name, buf, size);
 }
 
 int
 owner_file_write(const struct instance *instance, const char *name,
     const void *bytes, size_t size)
 {
-	struct owner_euid saved_ids;
-	int error;
+	AS_OWNER_OR(instance, return -errno);
+	return small_file_write(instance->datadir, name, bytes, size);
+}
 
-	if (!owner_euid_switch(instance, &saved_ids))
-		return -errno;
-	error = small_file_write(instance->datadir, name, bytes, size);
-	owner_euid_restore(&saved_ids);
-	return error;
+bool
+owner_file_store(const struct instance *instance, const char *name,
+    const void *bytes, size_t size, struct why *why)
+{
+	int error = owner_file_write(instance, name, bytes, size);
+
+	return error == 0 || why_fail(why, "%s in %.300s cannot be written: %s",
+				 name, instance->datadir, strerror(-error));
 }
 
 int
 owner_file_remove(const struct instance *instance, const char *name)
 {
-	struct owner_euid saved_ids;
 	int error;
 
-	if (!owner_euid_switch(instance, &saved_ids))
-		return -errno;
+	AS_OWNER_OR(instance, return -errno);
 	error = small_file_remove(instance->datadir, name);
-	owner_euid_restore(&saved_ids);
 	return error == -ENOENT ? 0 : error;
 }
 
@@ -147,19 +153,8 @@ int
 owner_file_stat(
     const struct instance *instance, const char *name, struct stat *ret_stat)
 {
-	char path[PATH_MAX + NAME_MAX];
-	struct owner_euid saved_ids;
-	int error = 0;
-
-	if (snprintf(path, sizeof(path), "%s/%s", directory_of(instance, name),
-		name) >= (int)sizeof(path))
-		return -ENAMETOOLONG;
-	if (!owner_euid_switch(instance, &saved_ids))
-		return -errno;
-	if (stat(path, ret_stat) != 0)
-		error = -errno;
-	owner_euid_restore(&saved_ids);
-	return error;
+	AS_OWNER_OR(instance, return -errno);
+	return stat(OWNER_PATH(instance, name), ret_stat) == 0 ? 0 : -errno;
 }
 
 bool
@@ -170,68 +165,40 @@ owner_file_exists(const struct instance *instance, const char *name)
 	return owner_file_stat(instance, name, &st) == 0;
 }
 
-static bool
-is_empty(DIR *dir)
-{
-	const struct dirent *entry;
-
-	errno = 0;
-	while ((entry = readdir(dir)) != NULL)
-		if (strcmp(entry->d_name, ".") != 0 &&
-		    strcmp(entry->d_name, "..") != 0)
-			return false;
-	return errno == 0;
-}
-
 static int
 give_if_empty(int parent, const char *name, uid_t uid, gid_t gid)
 {
-	int fd = openat(
-	    parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-	DIR *dir = fd < 0 ? NULL : fdopendir(fd);
-	int error = 0;
+	SCOPED_LISTING entries = { .fd = openat(parent, name,
+				       O_RDONLY | O_DIRECTORY | O_NOFOLLOW |
+					   O_CLOEXEC) };
 
-	if (dir == NULL) {
-		error = -errno;
-		if (fd >= 0)
-			close(fd);
-		return error;
-	}
-	if (!is_empty(dir))
-		error = -EPERM;
-	else if (fchmod(fd, S_IRWXU) != 0 || fchown(fd, uid, gid) != 0)
-		error = -errno;
-	closedir(dir);
-	return error;
-}
-
-static int
-make_for_user(const struct path_walk *walk, uid_t uid, gid_t gid)
-{
-	const char *name;
-
-	if (walk->error == 0)
-		return -EEXIST;
-	if (walk->error != ENOENT || walk->parent < 0)
-		return -walk->error;
-	if (!walk->is_roots)
-		return -EPERM;
-	name = strrchr(walk->path, '/') + 1;
-	if (mkdirat(walk->parent, name, S_IRWXU) != 0)
+	if (entries.fd < 0)
 		return -errno;
-	return give_if_empty(walk->parent, name, uid, gid);
+	if (file_list_next(&entries) || entries.error != 0)
+		return -EPERM;
+	return fchmod(entries.fd, S_IRWXU) == 0 &&
+		       fchown(entries.fd, uid, gid) == 0
+		   ? 0
+		   : -errno;
 }
 
 int
 owner_directory_make_as_root(const char *path, uid_t uid, gid_t gid)
 {
-	struct path_walk walk;
-	int error;
+	SCOPED_WALK walk;
+	const char *name;
 
 	path_walk_open(path, &walk);
-	error = make_for_user(&walk, uid, gid);
-	path_walk_close(&walk);
-	return error;
+	if (walk.error == 0)
+		return -EEXIST;
+	if (walk.error != ENOENT || walk.parent < 0)
+		return -walk.error;
+	if (!walk.is_roots)
+		return -EPERM;
+	name = file_basename(walk.path);
+	if (mkdirat(walk.parent, name, S_IRWXU) != 0)
+		return -errno;
+	return give_if_empty(walk.parent, name, uid, gid);
 }
 
 /* Gives an empty directory of root to the user, with mode 0700. It must be a
@@ -240,20 +207,15 @@ owner_directory_make_as_root(const char *path, uid_t uid, gid_t gid)
 static int
 roots_directory_give(const char *path, uid_t uid, gid_t gid)
 {
-	struct path_walk walk;
-	int error;
+	SCOPED_WALK walk;
 
 	path_walk_open(path, &walk);
 	if (walk.error != 0)
-		error = -walk.error;
-	else if (walk.has_loose_link || walk.st.st_uid != 0 ||
-		 !(walk.is_roots ||
-		     file_system_is_mounted(walk.fd, walk.parent)))
-		error = -EPERM;
-	else
-		error = give_if_empty(walk.fd, ".", uid, gid);
-	path_walk_close(&walk);
-	return error;
+		return -walk.error;
+	if (walk.has_loose_link || walk.st.st_uid != 0 ||
+	    !(walk.is_roots || file_system_is_mounted(walk.fd, walk.parent)))
+		return -EPERM;
+	return give_if_empty(walk.fd, ".", uid, gid);
 }
 
 /*
@@ -263,16 +225,13 @@ roots_directory_give(const char *path, uid_t uid, gid_t gid)
 static int
 sync_name(const char *path)
 {
-	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC), above, error;
+	SCOPED_FD fd = file_open_dir(path);
+	SCOPED_FD above = -1;
 
 	if (fd < 0)
 		return -errno;
 	above = openat(fd, "..", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	error = fsync(fd) == 0 && (above < 0 || fsync(above) == 0) ? 0 : -errno;
-	if (above >= 0)
-		close(above);
-	close(fd);
-	return error;
+	return fsync(fd) == 0 && (above < 0 || fsync(above) == 0) ? 0 : -errno;
 }
 
 static int
@@ -296,14 +255,8 @@ make_and_sync(const char *path, uid_t uid)
 int
 owner_directory_make_own(const struct instance *owner, const char *path)
 {
-	struct owner_euid saved_ids;
-	int error;
-
-	if (!owner_euid_switch(owner, &saved_ids))
-		return -errno;
-	error = make_and_sync(path, owner->uid);
-	owner_euid_restore(&saved_ids);
-	return error;
+	AS_OWNER_OR(owner, return -errno);
+	return make_and_sync(path, owner->uid);
 }
 
 int
@@ -320,4 +273,21 @@ owner_directory_make(
 	else
 		return error;
 	return error != 0 ? error : owner_directory_make_own(owner, directory);
+}
+
+int
+owner_directories_make(const struct instance *owner, const char *path,
+    char ret_failed[PATH_MAX + 1])
+{
+	ret_failed[0] = '\0';
+	AS_OWNER_OR(owner, return -errno);
+	for (size_t n = 0; path[n] != '\0';) {
+		n += 1 + strcspn(path + n + 1, "/");
+		if (mkdir(file_path(ret_failed, "%.*s", (int)n, path),
+			S_IRWXU) == 0)
+			(void)sync_name(ret_failed);
+		else if (errno != EEXIST)
+			return -errno;
+	}
+	return 0;
 }

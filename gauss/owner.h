@@ -6,6 +6,7 @@
 #ifndef GAUSS_OWNER_H
 #define GAUSS_OWNER_H
 
+#include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
@@ -13,6 +14,7 @@
 struct account_groups;
 struct instance;
 struct stat;
+struct why;
 
 /*
  * Reads the owner's groups from /etc/group, once for each owner; child
@@ -49,6 +51,18 @@ bool owner_euid_switch(
 /* Aborts if the caller's rights cannot be restored. */
 void owner_euid_restore(const struct owner_euid *saved_ids);
 
+/* Has the owner's rights from here to the end of the block. If they cannot be
+ * taken, runs the statement `otherwise`, which must leave the block. */
+#define AS_OWNER_OR(instance, otherwise)                                       \
+	struct owner_euid former_ids                                           \
+	    __attribute__((cleanup(owner_euid_restore)));                      \
+	if (!owner_euid_switch(instance, &former_ids)) {                       \
+		otherwise;                                                     \
+	}
+
+/* Explains a failed owner_euid_switch(), and returns false. */
+bool owner_fail(struct why *why);
+
 /*
  * owner_find() finds the owner of a data directory before its instance is
  * known.
@@ -63,9 +77,9 @@ bool owner_find(const char *datadir, struct instance *ret_instance);
  * permissions.
  *
  * All files in a data directory, and other files that the owner configures, are
- * accessed through these functions, or between owner_euid_switch() and
- * owner_euid_restore(). Names are relative to the data directory; reading and
- * stat also accept absolute paths. Return values are those of small_file.h.
+ * accessed through these functions, or after AS_OWNER_OR(). Names are relative
+ * to the data directory; reading and stat also accept absolute paths. Return
+ * values are those of small_file.h.
  */
 
 ssize_t owner_file_read(
@@ -73,6 +87,10 @@ ssize_t owner_file_read(
 
 int owner_file_write(const struct instance *instance, const char *name,
     const void *bytes, size_t size);
+
+/* As owner_file_write(), but returns false and sets *why on failure. */
+bool owner_file_store(const struct instance *instance, const char *name,
+    const void *bytes, size_t size, struct why *why);
 
 /* Returns 0 also if the file does not exist. */
 int owner_file_remove(const struct instance *instance, const char *name);
@@ -108,5 +126,18 @@ int owner_directory_make(
 
 /* As owner_directory_make(), but never uses root's rights. */
 int owner_directory_make_own(const struct instance *owner, const char *path);
+
+/* Creates each missing directory of an absolute path with the owner's rights.
+ * On failure ret_failed is the one that could not be created, or "". */
+int owner_directories_make(const struct instance *owner, const char *path,
+    char ret_failed[PATH_MAX + 1]);
+
+/* Returns the path of a name that may be relative to the data directory. It is
+ * valid as that of PATH_OF(). */
+#define OWNER_PATH(instance, name)                                             \
+	owner_path(instance, name, (char[PATH_MAX + 1]){ "" })
+
+char *owner_path(const struct instance *instance, const char *name,
+    char ret_path[PATH_MAX + 1]);
 
 #endif

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/survey.h"
 
-#include <dirent.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,11 +15,12 @@
 #include "gauss/programs/server_sockets.h"
 #include "gauss/programs/shutdown.h"
 #include "gauss/sessions/recovery.h"
-#include "gauss/sessions/session.h"
+#include "gauss/sessions/session_value.h"
 #include "gauss/settings/conf_change.h"
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/setting_table.h"
 #include "gauss/settings/setting_table_observe.h"
+#include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -200,30 +200,28 @@ survey_settings_observe(const struct instance *instance,
 	return true;
 }
 
-static bool
-parse_age_row(void *context, const char *const columns[])
-{
-	double ms = columns[0] == NULL ? 0 : strtod(columns[0], NULL);
-
-	*(int64_t *)context = ms > 0 && ms < 1e15 ? (int64_t)ms : 0;
-	return true;
-}
-
 /* Reads whether replay is paused, and how far it lags behind. If everything is
  * replayed, the time since the last commit is not a delay. */
 static bool
 observe_replay(struct session *session, const struct server_state *state,
     struct moment deadline, struct survey *survey, struct why *why)
 {
+	struct session_value age;
+	double ms;
+
 	if (state->role == ROLE_PRIMARY)
 		return true;
 	survey->is_replay_paused = recovery_is_paused(session, deadline);
 	if (state->replayed_all)
 		return true;
-	return session_ask(session, deadline,
-	    "select extract(epoch from now()"
-	    " - pg_last_xact_replay_timestamp()) * 1000",
-	    1, parse_age_row, &survey->replay_ms, why);
+	if (!session_ask_value(session, deadline,
+		"select extract(epoch from now()"
+		" - pg_last_xact_replay_timestamp()) * 1000",
+		&age, why))
+		return false;
+	ms = strtod(age.text, NULL);
+	survey->replay_ms = ms > 0 && ms < 1e15 ? (int64_t)ms : 0;
+	return true;
 }
 
 static const char *
@@ -398,27 +396,13 @@ observe_archive(const struct instance *instance,
 static bool
 has_kept_copy(const char *datadir)
 {
-	static const char suffix[] = ".before-";
-	const char *name = strrchr(datadir, '/');
-	const struct dirent *entry;
-	char parent[PATH_MAX];
-	bool found = false;
-	DIR *directory;
-	size_t n;
+	const char *name = file_basename(datadir);
+	const char *start = PATH_OF("%s.before-", name);
 
-	if (name == NULL)
-		return false;
-	n = strlen(++name);
-	snprintf(
-	    parent, sizeof(parent), "%.*s", (int)(name - datadir), datadir);
-	directory = opendir(parent);
-	if (directory == NULL)
-		return false;
-	while (!found && (entry = readdir(directory)) != NULL)
-		found = strncmp(entry->d_name, name, n) == 0 &&
-			strncmp(entry->d_name + n, suffix, strlen(suffix)) == 0;
-	closedir(directory);
-	return found;
+	DIRECTORY_EACH (entry, PATH_OF("%.*s", (int)(name - datadir), datadir))
+		if (text_starts(entry.name, start))
+			return true;
+	return false;
 }
 
 bool

@@ -164,8 +164,7 @@ struct survey {
 	bool has_kept_copy;
 	/*
 	 * The hash of the settings that should be equal on all nodes, from
-	 * fingerprint_hash_conf(). In older GaussHA versions these bytes were
-	 * padding.
+	 * fingerprint_hash_conf().
 	 */
 	uint16_t conf_mark;
 };

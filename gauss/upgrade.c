@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/upgrade.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "gauss/files/server_files.h"
 #include "gauss/files/small_file.h"
@@ -15,6 +13,7 @@
 #include "gauss/owner.h"
 #include "gauss/settings/conf_change.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/file.h"
 #include "lib/why.h"
 
 #define APPLY  "gaussha upgrade --apply"
@@ -143,6 +142,8 @@ upgrade_state_describe(struct upgrade_state state, struct why *ret_why)
 #define NEW_FORMATS      "new-formats"
 #define VERSION_FILE_MAX 1024
 
+#define HOME_PATH(instance, name) PATH_OF("%s/%s", (instance)->gausshome, name)
+
 enum { HOME, NEW, OLD, DIRECTORIES };
 
 const char *
@@ -163,11 +164,10 @@ static unsigned
 read_version(const struct instance *instance, const char *name,
     char ret_text[VERSION_FILE_MAX])
 {
-	char path[PATH_MAX];
 	const char *end;
 
-	if (owner_file_read(instance, upgrade_store_path(instance, name, path),
-		ret_text, VERSION_FILE_MAX) < 0)
+	if (owner_file_read(instance, HOME_PATH(instance, name), ret_text,
+		VERSION_FILE_MAX) < 0)
 		return 0;
 	end = strchr(ret_text, '\n');
 	return end == NULL ? 0 : upgrade_state_parse_number(end + 1);
@@ -176,10 +176,10 @@ read_version(const struct instance *instance, const char *name,
 unsigned
 upgrade_store_number(const struct instance *instance, const char *directory)
 {
-	char name[NAME_MAX], text[VERSION_FILE_MAX];
+	char text[VERSION_FILE_MAX];
 
-	snprintf(name, sizeof(name), "%s/version.cfg", directory);
-	return read_version(instance, name, text);
+	return read_version(
+	    instance, PATH_OF("%s/version.cfg", directory), text);
 }
 
 /*
@@ -221,29 +221,21 @@ switch_parts(const struct instance *instance, bool to_new)
 {
 	static const char *const names[DIRECTORIES] = { ".",
 		UPGRADE_STORE "/new", UPGRADE_STORE "/old" };
-	char path[PATH_MAX];
-	DIR *parts =
-	    opendir(upgrade_store_path(instance, UPGRADE_STORE "/parts", path));
-	const struct dirent *part;
+	SCOPED_LISTING part =
+	    file_list(HOME_PATH(instance, UPGRADE_STORE "/parts"));
 	int fds[DIRECTORIES], error = 0;
 
-	if (parts == NULL)
-		return errno;
 	for (unsigned i = 0; i < DIRECTORIES; i++) {
-		fds[i] = open(upgrade_store_path(instance, names[i], path),
-		    O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+		fds[i] = file_open_dir(HOME_PATH(instance, names[i]));
 		if (fds[i] < 0)
 			error = errno;
 	}
-	while (error == 0 && (part = readdir(parts)) != NULL)
-		if (part->d_name[0] != '.' &&
-		    !switch_part(part->d_name, fds, to_new))
+	while (error == 0 && file_list_next(&part))
+		if (part.name[0] != '.' && !switch_part(part.name, fds, to_new))
 			error = errno;
 	for (unsigned i = 0; i < DIRECTORIES; i++)
-		if (fds[i] >= 0)
-			close(fds[i]);
-	closedir(parts);
-	return error;
+		file_close(&fds[i]);
+	return part.error != 0 ? part.error : error;
 }
 
 /*
@@ -256,20 +248,16 @@ upgrade_store_switch(const struct instance *instance,
     struct upgrade_state state, struct why *why)
 {
 	bool to_new = upgrade_state_needs_new_programs(state);
-	struct owner_euid saved_ids;
 	unsigned installed;
 	int error = 0;
 
 	if (state.phase == UPGRADE_INVALID)
 		return why_fail(why,
 		    "the resource's parameter \"upgrade\" is invalid, so it is unknown which programs to start: restore its value");
-	if (!owner_euid_switch(instance, &saved_ids))
-		return why_fail(why, "cannot become the database's owner: %s",
-		    strerror(errno));
+	AS_OWNER_OR(instance, return owner_fail(why));
 	if (upgrade_store_number(instance, UPGRADE_STORE) == state.to)
 		error = switch_parts(instance, to_new);
 	installed = upgrade_store_number(instance, ".");
-	owner_euid_restore(&saved_ids);
 	if (error != 0)
 		return why_fail(why,
 		    "cannot exchange the programs in %s with those in its " UPGRADE_STORE
@@ -289,23 +277,14 @@ upgrade_store_switch(const struct instance *instance,
 		   : "install the old release there");
 }
 
-/*
- * Creates the file "new-formats", which records that the server has written
- * data that the old openGauss version cannot read. Errors are ignored, because
- * they must not prevent the start of the server.
- */
-static void
-note_new_formats(const struct instance *instance)
+/* Writes a file in a directory below GAUSSHOME. Returns 0 or -errno. */
+static int
+write_file(const struct instance *instance, const char *directory,
+    const char *name, const char *text)
 {
-	struct owner_euid saved_ids;
-	char path[PATH_MAX];
-
-	if (!owner_euid_switch(instance, &saved_ids))
-		return;
-	(void)small_file_write(
-	    upgrade_store_path(instance, UPGRADE_STORE, path), NEW_FORMATS,
-	    "\n", 1);
-	owner_euid_restore(&saved_ids);
+	AS_OWNER_OR(instance, return -errno);
+	return small_file_write(
+	    HOME_PATH(instance, directory), name, text, strlen(text));
 }
 
 bool
@@ -316,10 +295,11 @@ upgrade_store_set_mode(const struct instance *instance,
 
 	if (!conf_file_read(instance, "postgresql.conf", &mode, 1, why))
 		return false;
+	/* A failure to record the new formats must not prevent the start. */
 	if (upgrade_state_keeps_old_formats(state) &&
 	    strcmp(mode.value, "0") == 0 &&
 	    upgrade_store_number(instance, ".") == state.to)
-		note_new_formats(instance);
+		(void)write_file(instance, UPGRADE_STORE, NEW_FORMATS, "\n");
 	return conf_change(
 	    instance, mode.name, upgrade_state_mode(state), deadline, why);
 }
@@ -327,10 +307,8 @@ upgrade_store_set_mode(const struct instance *instance,
 bool
 upgrade_store_has_new_formats(const struct instance *instance)
 {
-	char path[PATH_MAX];
-
-	return owner_file_exists(instance,
-	    upgrade_store_path(instance, UPGRADE_STORE "/" NEW_FORMATS, path));
+	return owner_file_exists(
+	    instance, HOME_PATH(instance, UPGRADE_STORE "/" NEW_FORMATS));
 }
 
 #define OM_VERSION "upgrade_version"
@@ -369,22 +347,6 @@ find_old_version(
 	return upgrade_convert_version(text, ret_current) ? number : 0;
 }
 
-/* Writes the text to bin/upgrade_version. Returns 0 or -errno. */
-static int
-write_version(const struct instance *instance, const char *text)
-{
-	struct owner_euid saved_ids;
-	char path[PATH_MAX];
-	int error;
-
-	if (!owner_euid_switch(instance, &saved_ids))
-		return -errno;
-	error = small_file_write(upgrade_store_path(instance, "bin", path),
-	    OM_VERSION, text, strlen(text));
-	owner_euid_restore(&saved_ids);
-	return error;
-}
-
 bool
 upgrade_remove_old_number(const struct instance *instance, struct why *why)
 {
@@ -406,7 +368,7 @@ upgrade_remove_old_number(const struct instance *instance, struct why *why)
 		return why_fail(why,
 		    "cannot remove the option -u from postmaster.opts: %s",
 		    strerror(-error));
-	error = old != 0 ? write_version(instance, current) : 0;
+	error = old != 0 ? write_file(instance, "bin", OM_VERSION, current) : 0;
 	if (error != 0)
 		return why_fail(why,
 		    "cannot update bin/" OM_VERSION " in %s: %s",

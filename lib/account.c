@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "lib/account.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
 #include <limits.h>
-#include <poll.h>
 #include <pwd.h>
 #include <sched.h>
-#include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,11 +16,14 @@
 #include <unistd.h>
 
 #include "lib/child.h"
+#include "lib/file.h"
 #include "lib/moment.h"
 #include "lib/process.h"
 #include "lib/text.h"
 
 #define DIRECTORY "/run/gaussha"
+#define CACHE_PATH(query, suffix)                                              \
+	PATH_OF(DIRECTORY "/%s%s", (query)->key, suffix)
 
 enum {
 	FRESH_S = 60,
@@ -38,74 +38,54 @@ enum {
 	CHILD_S = 120,
 };
 
-static void
-name_file(const struct account_query *query, const char *suffix, char *ret_path)
-{
-	snprintf(ret_path, PATH_MAX, DIRECTORY "/%s%s", query->key, suffix);
-}
-
 static size_t
 read_whole(int fd, char *ret_text, size_t size, struct moment until)
 {
-	struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
 	size_t length = 0;
 	ssize_t n = 1;
 
 	while (n > 0 && length < size - 1) {
-		int64_t ms = moment_left_ms(until, moment_now());
-
-		if (poll(&poll_fd, 1, (int)ms) <= 0)
-			return 0; /* an incomplete result cannot be used */
-		n = read(fd, ret_text + length, size - 1 - length);
+		n = file_read_until(
+		    fd, until, ret_text + length, size - 1 - length);
 		length += n > 0 ? (size_t)n : 0;
 	}
 	ret_text[length] = '\0';
-	return n < 0 ? 0 : length;
+	return n < 0 ? 0 : length; /* an incomplete result cannot be used */
 }
 
 static size_t
 read_cache(const struct account_query *query, char *ret_text, size_t size,
     bool *ret_is_fresh)
 {
-	char path[PATH_MAX];
+	SCOPED_FD fd = open(CACHE_PATH(query, ""),
+	    O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+	const time_t now = time(NULL);
 	struct stat st;
-	size_t length = 0;
-	time_t now = time(NULL);
-	int fd;
+	size_t length;
 
 	*ret_is_fresh = false;
-	name_file(query, "", path);
-	fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-	if (fd < 0)
+	if (fd < 0 || fstat(fd, &st) != 0 || !S_ISREG(st.st_mode) ||
+	    (st.st_uid != 0 && st.st_uid != geteuid()))
 		return 0;
-	if (fstat(fd, &st) == 0 && S_ISREG(st.st_mode) &&
-	    (st.st_uid == 0 || st.st_uid == geteuid())) {
-		length = read_whole(
-		    fd, ret_text, size, moment_after(moment_now(), AGAIN_MS));
-		*ret_is_fresh = length > 0 && st.st_mtime <= now &&
-				now - st.st_mtime < FRESH_S;
-	}
-	close(fd);
+	length = read_whole(
+	    fd, ret_text, size, moment_after(moment_now(), AGAIN_MS));
+	*ret_is_fresh =
+	    length > 0 && st.st_mtime <= now && now - st.st_mtime < FRESH_S;
 	return length;
 }
 
 static void
 write_cache(const struct account_query *query, const char *text, size_t length)
 {
-	char path[PATH_MAX], made[PATH_MAX];
-	int fd;
+	const char *made = CACHE_PATH(query, ".new");
+	SCOPED_FD fd = -1;
 
-	name_file(query, "", path);
-	name_file(query, ".new", made);
 	(void)unlink(made);
 	fd = open(
 	    made, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0644);
-	if (fd < 0)
-		return;
-	if (write(fd, text, length) != (ssize_t)length ||
-	    rename(made, path) != 0)
+	if (fd >= 0 && (!file_write_all(fd, text, length) ||
+			   rename(made, CACHE_PATH(query, "")) != 0))
 		(void)unlink(made);
-	close(fd);
 }
 
 /*
@@ -115,12 +95,11 @@ write_cache(const struct account_query *query, const char *text, size_t length)
 static bool
 may_ask(const struct account_query *query, bool is_cached)
 {
-	char path[PATH_MAX];
 	int fd;
 
 	(void)mkdir(DIRECTORY, 0755);
-	name_file(query, ".lock", path);
-	fd = open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+	fd = open(CACHE_PATH(query, ".lock"),
+	    O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
 	/* The lock is released when the process exits. */
 	return fd < 0 || flock(fd, LOCK_EX | LOCK_NB) == 0 || !is_cached;
 }
@@ -203,7 +182,6 @@ enum {
 	 */
 	FIRST_GROUPS_MS = 1000,
 	GROUPS_TEXT_MAX = ACCOUNT_GROUPS_MAX * (ACCOUNT_NAME_MAX + 12),
-	KEY_MAX = ACCOUNT_NAME_MAX + 32,
 	USER_TEXT_MAX = ACCOUNT_NAME_MAX + PATH_MAX + 32,
 };
 
@@ -281,13 +259,9 @@ static bool
 find_user(
     const struct wanted *wanted, const char *key, struct account *ret_account)
 {
+	const struct account_query query = { key, ask_user, wanted,
+		FIRST_USER_MS };
 	char text[USER_TEXT_MAX];
-	struct account_query query = {
-		.key = key,
-		.ask = ask_user,
-		.context = wanted,
-		.first_ms = FIRST_USER_MS,
-	};
 
 	return find_local(wanted, ret_account) ||
 	       (account_query(&query, text, sizeof(text)) > 0 &&
@@ -297,22 +271,16 @@ find_user(
 bool
 account_find(uid_t uid, struct account *ret_account)
 {
-	struct wanted wanted = { NULL, uid };
-	char key[KEY_MAX];
-
-	snprintf(key, sizeof(key), "user.%u", (unsigned)uid);
-	return find_user(&wanted, key, ret_account);
+	return find_user(&(struct wanted){ NULL, uid },
+	    PATH_OF("user.%u", (unsigned)uid), ret_account);
 }
 
 bool
 account_find_named(const char *name, struct account *ret_account)
 {
-	struct wanted wanted = { name, 0 };
-	char key[KEY_MAX];
-
-	snprintf(key, sizeof(key), "user.%s", name);
 	return strchr(name, '/') == NULL &&
-	       find_user(&wanted, key, ret_account);
+	       find_user(&(struct wanted){ name, 0 }, PATH_OF("user.%s", name),
+		   ret_account);
 }
 
 struct group_membership {
@@ -434,17 +402,12 @@ account_find_groups(
 {
 	static char text[GROUPS_TEXT_MAX];
 	struct group_membership of = { user, gid };
-	char key[KEY_MAX];
-	struct account_query query = {
-		.key = key,
-		.ask = ask_groups,
-		.context = &of,
-		.first_ms = FIRST_GROUPS_MS,
-	};
+	const struct account_query query = { PATH_OF("groups.%u.%s",
+						 (unsigned)gid, user),
+		ask_groups, &of, FIRST_GROUPS_MS };
 
 	ret_groups->count = 0;
 	add_group(ret_groups, gid, NULL);
-	snprintf(key, sizeof(key), "groups.%u.%s", (unsigned)gid, user);
 	if (strchr(user, '/') == NULL &&
 	    account_query(&query, text, sizeof(text)) > 0)
 		parse_groups(text, ret_groups);
@@ -492,17 +455,12 @@ find_local_group(const char *name, gid_t *ret_gid)
 bool
 account_find_group(const char *name, gid_t *ret_gid)
 {
-	char key[KEY_MAX], text[32];
-	struct account_query query = {
-		.key = key,
-		.ask = ask_group,
-		.context = name,
-		.first_ms = FIRST_GROUPS_MS,
-	};
+	const struct account_query query = { PATH_OF("group.%s", name),
+		ask_group, name, FIRST_GROUPS_MS };
+	char text[32];
 
 	if (find_local_group(name, ret_gid))
 		return true;
-	snprintf(key, sizeof(key), "group.%s", name);
 	if (account_query(&query, text, sizeof(text)) == 0)
 		return false;
 	*ret_gid = (gid_t)strtoul(text, NULL, 10);

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <string.h>
 #include <sys/prctl.h>
@@ -11,6 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "lib/file.h"
 #include "lib/process.h"
 
 #define FIRST_FD 3 /* after stdin, stdout and stderr */
@@ -61,7 +61,7 @@ bool
 child_start(
     child_function *function, const void *context, struct child *ret_child)
 {
-	int ends[2], error;
+	int ends[2];
 
 	*ret_child = (struct child){ .pid = -1, .fd = -1 };
 	if (pipe2(ends, O_CLOEXEC) != 0)
@@ -69,50 +69,17 @@ child_start(
 	ret_child->pid = fork();
 	if (ret_child->pid == 0)
 		run_function(function, context, ends);
-	error = errno;
-	close(ends[1]);
-	if (ret_child->pid > 0)
-		ret_child->fd = ends[0];
-	else
-		close(ends[0]);
-	errno = error;
+	file_close(&ends[1]);
+	if (ret_child->pid < 0)
+		file_close(&ends[0]);
+	ret_child->fd = ends[0];
 	return ret_child->pid > 0;
 }
 
 bool
 child_reply(int reply_fd, const void *reply, size_t size)
 {
-	const char *at = reply;
-
-	while (size > 0) {
-		ssize_t n = write(reply_fd, at, size);
-
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n <= 0)
-			return false;
-		at += n;
-		size -= (size_t)n;
-	}
-	return true;
-}
-
-/* As read(), but returns -1 at the deadline. */
-static ssize_t
-read_until(int fd, struct moment deadline, void *ret_bytes, size_t size)
-{
-	struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
-	ssize_t n;
-
-	do {
-		n = poll(
-		    &poll_fd, 1, (int)moment_left_ms(deadline, moment_now()));
-		if (n == 0)
-			return -1;
-		if (n > 0)
-			n = read(fd, ret_bytes, size);
-	} while (n < 0 && errno == EINTR);
-	return n;
+	return file_write_all(reply_fd, reply, size);
 }
 
 bool
@@ -124,7 +91,7 @@ child_receive(const struct child *child, struct moment deadline,
 	if (child->fd < 0)
 		return false;
 	while (size > 0) {
-		ssize_t n = read_until(child->fd, deadline, at, size);
+		ssize_t n = file_read_until(child->fd, deadline, at, size);
 
 		if (n <= 0)
 			return false;
@@ -132,14 +99,6 @@ child_receive(const struct child *child, struct moment deadline,
 		size -= (size_t)n;
 	}
 	return true;
-}
-
-static void
-close_pipe(struct child *child)
-{
-	if (child->fd >= 0)
-		close(child->fd);
-	child->fd = -1;
 }
 
 static bool
@@ -150,7 +109,7 @@ is_reaped(struct child *child)
 	if (child->pid > 0 && waitpid(child->pid, &status, WNOHANG) != 0) {
 		child->pid = -1;
 		child->has_succeeded = status == 0;
-		close_pipe(child);
+		file_close(&child->fd);
 	}
 	return child->pid < 0;
 }
@@ -166,9 +125,9 @@ child_wait(struct child *child, struct moment deadline)
 			return false;
 		if (child->fd < 0)
 			(void)nanosleep(&interval, NULL);
-		else if (read_until(child->fd, deadline, dropped,
+		else if (file_read_until(child->fd, deadline, dropped,
 			     sizeof(dropped)) == 0)
-			close_pipe(child);
+			file_close(&child->fd);
 	}
 	return true;
 }
@@ -176,7 +135,7 @@ child_wait(struct child *child, struct moment deadline)
 void
 child_abandon(struct child *child)
 {
-	close_pipe(child);
+	file_close(&child->fd);
 	child->pid = -1;
 }
 

@@ -15,15 +15,6 @@
 #define PATHS_MAX  (8 * PATH_MAX)
 #define LINKS_MAX  16
 
-static bool
-begins_with_any(const char *text, const char *const prefixes[])
-{
-	for (size_t i = 0; prefixes[i] != NULL; i++)
-		if (strncmp(text, prefixes[i], strlen(prefixes[i])) == 0)
-			return true;
-	return false;
-}
-
 /*
  * Returns true if this "NAME=VALUE" must be removed from the environment. In
  * the lists below, a prefix that ends with "=" matches a whole name.
@@ -47,8 +38,8 @@ is_dangerous(const char *entry)
 	/* Pacemaker's tools must use the same IPC settings as its daemons. */
 	static const char *const allowed[] = { "PCMK_ipc_", NULL };
 
-	return begins_with_any(entry, refused) &&
-	       !begins_with_any(entry, allowed);
+	return text_starts_any(entry, refused) &&
+	       !text_starts_any(entry, allowed);
 }
 
 static void

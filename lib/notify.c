@@ -13,6 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "lib/file.h"
 #include "lib/log.h"
 
 #define ALIVE_EVERY_MS  1000
@@ -38,10 +39,10 @@ find_address(struct sockaddr_un *ret_address)
 	return (socklen_t)(offsetof(struct sockaddr_un, sun_path) + length);
 }
 
-/* Sends a message; `with` is a descriptor to pass, or -1. */
+/* Returns true if the message was sent, or if the daemon does not run under
+ * systemd. `with` is a descriptor to pass, or -1. */
 static bool
-send_to(
-    struct sockaddr_un *address, socklen_t length, const char *state, int with)
+send_state(const char *state, int with)
 {
 	union {
 		struct cmsghdr header;
@@ -50,41 +51,29 @@ send_to(
 			  .cmsg_level = SOL_SOCKET,
 			  .cmsg_type = SCM_RIGHTS } };
 	struct iovec text = { (void *)(uintptr_t)state, strlen(state) };
-	struct msghdr message = { .msg_name = address,
-		.msg_namelen = length,
+	struct sockaddr_un address;
+	struct msghdr message = { .msg_name = &address,
+		.msg_namelen = find_address(&address),
 		.msg_iov = &text,
 		.msg_iovlen = 1 };
-	ssize_t n;
-	int fd;
+	SCOPED_FD fd = -1;
 
+	if (message.msg_namelen == 0)
+		return true;
 	if (with >= 0) {
 		memcpy(CMSG_DATA(&control.header), &with, sizeof(with));
 		message.msg_control = &control;
 		message.msg_controllen = sizeof(control);
 	}
 	fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-	if (fd < 0)
-		return false;
-	n = sendmsg(fd, &message, MSG_DONTWAIT | MSG_NOSIGNAL);
-	close(fd);
-	return n >= 0;
-}
-
-/* Returns true if the message was sent, or if the daemon does not run under
- * systemd. */
-static bool
-send_state(const char *state)
-{
-	struct sockaddr_un address;
-	socklen_t length = find_address(&address);
-
-	return length == 0 || send_to(&address, length, state, -1);
+	return fd >= 0 &&
+	       sendmsg(fd, &message, MSG_DONTWAIT | MSG_NOSIGNAL) >= 0;
 }
 
 void
 notify_ready(void)
 {
-	if (!send_state("READY=1"))
+	if (!send_state("READY=1", -1))
 		log_error("systemd was not told that this daemon is ready, and "
 			  "will start it anew: %s",
 		    strerror(errno));
@@ -93,7 +82,7 @@ notify_ready(void)
 void
 notify_stopping(void)
 {
-	(void)send_state("STOPPING=1");
+	(void)send_state("STOPPING=1", -1);
 }
 
 void
@@ -104,7 +93,7 @@ notify_alive(struct moment now)
 	if (getenv("WATCHDOG_USEC") == NULL || moment_left_ms(next, now) > 0)
 		return;
 	/* If this fails, the next call retries. */
-	if (send_state("WATCHDOG=1"))
+	if (send_state("WATCHDOG=1", -1))
 		next = moment_after(now, ALIVE_EVERY_MS);
 }
 
@@ -121,7 +110,7 @@ notify_tolerate(int64_t stall_ms)
 		return;
 	snprintf(state, sizeof(state), "WATCHDOG_USEC=%llu",
 	    strtoull(of_unit, NULL, 10) + (unsigned long long)more_ms * 1000);
-	if (send_state(state))
+	if (send_state(state, -1))
 		sent_ms = more_ms;
 }
 
@@ -129,11 +118,10 @@ bool
 notify_store_fd(int fd, const char *name)
 {
 	struct sockaddr_un address;
-	socklen_t length = find_address(&address);
 	char state[96];
 
 	snprintf(state, sizeof(state), "FDSTORE=1\nFDNAME=%s", name);
-	return length != 0 && send_to(&address, length, state, fd);
+	return find_address(&address) != 0 && send_state(state, fd);
 }
 
 void
@@ -142,7 +130,7 @@ notify_drop_fd(const char *name)
 	char state[96];
 
 	snprintf(state, sizeof(state), "FDSTOREREMOVE=1\nFDNAME=%s", name);
-	(void)send_state(state);
+	(void)send_state(state, -1);
 }
 
 /* Returns the index of a name in "a:b:c", or -1. */

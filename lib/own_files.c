@@ -3,12 +3,13 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#include "lib/file.h"
 
 #define RUN_MODE   0755
 #define STATE_MODE 0700
@@ -27,32 +28,11 @@ own_directory_make(const char *path)
 int
 own_directory_open(const char *path)
 {
-	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC), error;
+	int fd = file_open_dir(path);
 
-	if (fd < 0 && errno == ENOENT) {
-		error = own_directory_make(path);
-		if (error != 0)
-			return error;
-		fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	}
+	if (fd < 0 && errno == ENOENT && own_directory_make(path) == 0)
+		fd = file_open_dir(path);
 	return fd < 0 ? -errno : fd;
-}
-
-static bool
-write_at(int fd, const char *bytes, size_t size, off_t at)
-{
-	while (size > 0) {
-		ssize_t n = pwrite(fd, bytes, size, at);
-
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n <= 0)
-			return false;
-		bytes += n;
-		at += n;
-		size -= (size_t)n;
-	}
-	return true;
 }
 
 static int
@@ -72,8 +52,8 @@ fill_spare(int directory, const char *spare, const void *bytes, size_t size)
 
 	if (fd < 0)
 		return -errno;
-	if (!write_at(fd, bytes, size, 0) || ftruncate(fd, (off_t)size) != 0 ||
-	    fsync(fd) != 0)
+	if (!file_write_all(fd, bytes, size) ||
+	    ftruncate(fd, (off_t)size) != 0 || fsync(fd) != 0)
 		error = -errno;
 	/* NFS and quotas may report a failed write only in close(). */
 	if (close(fd) != 0 && error == 0)
@@ -90,15 +70,12 @@ static void
 extend_spare(int directory, const char *spare)
 {
 	static const char zeros[RESERVED_FILE_BYTES];
-	int fd = open_spare(directory, spare);
-	struct stat st;
+	SCOPED_FD fd = open_spare(directory, spare);
+	const off_t size = lseek(fd, 0, SEEK_END);
 
-	if (fd < 0)
-		return;
-	if (fstat(fd, &st) == 0 && st.st_size < RESERVED_FILE_BYTES)
-		(void)write_at(fd, zeros,
-		    RESERVED_FILE_BYTES - (size_t)st.st_size, st.st_size);
-	close(fd);
+	if (size >= 0 && size < RESERVED_FILE_BYTES)
+		(void)file_write_all(
+		    fd, zeros, RESERVED_FILE_BYTES - (size_t)size);
 }
 
 /* Exchanges the names of the spare file and the current one. If there is no
@@ -115,44 +92,26 @@ exchange(int directory, const char *spare, const char *name)
 	return fsync(directory) == 0 ? 0 : -errno;
 }
 
-static bool
-name_spare(const char *name, char ret_spare[NAME_MAX])
-{
-	return snprintf(ret_spare, NAME_MAX, "%s.new", name) < NAME_MAX;
-}
-
 int
 own_file_replace(
     const char *directory, const char *name, const void *bytes, size_t size)
 {
-	char spare[NAME_MAX];
-	int fd, error;
+	const char *spare = PATH_OF("%s.new", name);
+	SCOPED_FD fd = own_directory_open(directory);
+	int error = fd < 0 ? fd : fill_spare(fd, spare, bytes, size);
 
-	if (!name_spare(name, spare))
-		return -ENAMETOOLONG;
-	fd = own_directory_open(directory);
-	if (fd < 0)
-		return fd;
-	error = fill_spare(fd, spare, bytes, size);
 	if (error == 0)
 		error = exchange(fd, spare, name);
 	if (error == 0)
 		extend_spare(fd, spare);
-	close(fd);
 	return error;
 }
 
 void
 own_file_reserve(const char *directory, const char *name)
 {
-	char spare[NAME_MAX];
-	int fd;
+	SCOPED_FD fd = own_directory_open(directory);
 
-	if (!name_spare(name, spare))
-		return;
-	fd = own_directory_open(directory);
-	if (fd < 0)
-		return;
-	extend_spare(fd, spare);
-	close(fd);
+	if (fd >= 0)
+		extend_spare(fd, PATH_OF("%s.new", name));
 }

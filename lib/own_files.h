@@ -27,8 +27,7 @@ int own_directory_open(const char *path);
  *
  * Next to the file "name" there is a spare file "name.new" with allocated
  * blocks. A write overwrites the spare in place and exchanges the two names, so
- * that the old file is the spare for the next write. GaussHA versions up to
- * 0.4.8 delete or truncate "name.new" before they write, and never read it.
+ * that the old file is the spare for the next write.
  *
  * A file must have only one writer at a time, and no reader during two
  * consecutive writes.

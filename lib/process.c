@@ -1,22 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "lib/process.h"
 
-#include <dirent.h>
-#include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "lib/await.h"
 #include "lib/moment.h"
+#include "lib/proc_table.h"
 
 /* Missing in headers older than Linux 5.9; the number is the same on all
  * architectures. */
@@ -35,32 +34,22 @@ process_reset_signals(void)
 	sigprocmask(SIG_SETMASK, &none, NULL);
 }
 
-/*
- * Closes the descriptors from `first` on one by one, for a kernel without
- * close_range().
- */
-static void
-close_each_from(int first)
-{
-	DIR *dir = opendir("/proc/self/fd");
-	struct dirent *entry;
-
-	if (dir == NULL)
-		return;
-	while ((entry = readdir(dir)) != NULL) {
-		int fd = atoi(entry->d_name);
-
-		if (fd >= first && fd != dirfd(dir))
-			close(fd);
-	}
-	closedir(dir);
-}
-
 void
 process_close_from(int first)
 {
-	if (syscall(SYS_close_range, first, ~0U, 0) != 0)
-		close_each_from(first);
+	if (syscall(SYS_close_range, first, ~0U, 0) == 0)
+		return;
+	PROC_EACH_IN (entry, "/proc/self/fd")
+		if (entry.number >= first && entry.number != entry.fd)
+			close(entry.number);
+}
+
+void
+process_end_with(pid_t parent, int signal_number)
+{
+	(void)prctl(PR_SET_PDEATHSIG, (unsigned long)signal_number);
+	if (getppid() != parent)
+		_exit(0);
 }
 
 bool
@@ -70,6 +59,7 @@ process_unmap_shared(void)
 	char *line = NULL, rights[5];
 	size_t size = 0;
 	bool ok = true;
+
 	void *from, *to;
 
 	if (maps == NULL)
@@ -138,7 +128,7 @@ process_lock_memory(void)
 #define POLL_MS    20
 
 struct process {
-	pid_t pid, parent, group;
+	pid_t pid;
 	bool has_exited;
 };
 
@@ -152,110 +142,42 @@ struct process_family {
 	struct process members[FAMILY_MAX];
 };
 
-/* Parses digits, and skips one more character. */
-static pid_t
-parse_pid(const char **text)
-{
-	pid_t number = 0;
-
-	for (; **text >= '0' && **text <= '9'; ++*text)
-		number = number * 10 + (**text - '0');
-	*text += **text != '\0';
-	return number;
-}
-
-/*
- * Reads the file /proc/NAME/stat, which begins with "PID (COMMAND) STATE PARENT
- * GROUP".
- */
-static bool
-read_process(int proc_fd, const char *name, struct process *ret_process)
-{
-	char path[32], text[256];
-	const char *at;
-	ssize_t n;
-	int fd;
-
-	if (name[0] < '1' || name[0] > '9' || strlen(name) > 10)
-		return false;
-	strcpy(path, name);
-	strcat(path, "/stat");
-	fd = openat(proc_fd, path, O_RDONLY | O_CLOEXEC);
-	if (fd < 0)
-		return false;
-	n = read(fd, text, sizeof(text) - 1);
-	close(fd);
-	text[n > 0 ? n : 0] = '\0';
-	at = strrchr(text, ')');
-	if (at == NULL || strlen(at) < 4)
-		return false;
-	ret_process->pid = parse_pid(&name);
-	ret_process->has_exited = at[2] == 'Z' || at[2] == 'X';
-	at += 4;
-	ret_process->parent = parse_pid(&at);
-	ret_process->group = parse_pid(&at);
-	return true;
-}
-
-/*
- * Returns true if the process is a child of the ancestor or of a known
- * descendant, or is in a process group that a known descendant has created. The
- * latter finds orphans.
- */
-static bool
-is_related(const struct process_family *family, const struct process *process)
+static struct process *
+find_member(struct process_family *family, pid_t pid)
 {
 	for (unsigned i = 0; i < family->n; i++)
-		if (family->members[i].pid == process->parent ||
-		    family->members[i].pid == process->group)
-			return true;
-	return process->parent == family->ancestor;
-}
-
-static void
-add_member(struct process_family *family, const struct process *process,
-    int signal_number)
-{
-	for (unsigned i = 0; i < family->n; i++)
-		if (family->members[i].pid == process->pid) {
-			family->members[i] = *process;
-			return;
-		}
-	if (family->n == FAMILY_MAX || !is_related(family, process))
-		return;
-	family->members[family->n++] = *process;
-	(void)kill(process->pid, signal_number);
+		if (family->members[i].pid == pid)
+			return &family->members[i];
+	return NULL;
 }
 
 /*
  * Adds newly found descendants to the family, and sends the signal to each of
- * them. Uses getdents64, because readdir() is not safe in a signal handler.
+ * them. Orphans are found by a process group that a descendant has created.
  */
 static void
 scan_processes(struct process_family *family, int signal_number)
 {
-	static union {
-		struct dirent64 aligned;
-		char bytes[8192];
-	} entries;
-	int fd = open("/proc", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	struct process process;
-	long n;
-
 	for (unsigned i = 0; i < family->n; i++)
 		family->members[i].has_exited = true;
-	if (fd < 0)
-		return;
-	while ((n = syscall(SYS_getdents64, fd, &entries, sizeof(entries))) > 0)
-		for (long at = 0; at < n;) {
-			const struct dirent64 *entry =
-			    (const void *)(entries.bytes + at);
+	PROC_EACH (process) {
+		struct process *member = find_member(family, process.number);
+		struct proc_stat stat;
 
-			if (read_process(fd, entry->d_name, &process))
-				add_member(family, &process, signal_number);
-			at += entry->d_reclen;
+		if (!proc_stat_read(process.number, &stat))
+			continue;
+		if (member == NULL && family->n < FAMILY_MAX &&
+		    (stat.parent == family->ancestor ||
+			find_member(family, stat.parent) != NULL ||
+			find_member(family, stat.group) != NULL)) {
+			member = &family->members[family->n++];
+			member->pid = process.number;
+			(void)kill(member->pid, signal_number);
 		}
-	close(fd);
+		if (member != NULL)
+			member->has_exited =
+			    stat.state == 'Z' || stat.state == 'X';
+	}
 }
 
 /*
@@ -301,9 +223,8 @@ await_exits(struct process_family *family, int ms)
 	struct moment until = moment_after(moment_now(), ms);
 
 	while (signal_all(family, 0)) {
-		if (moment_left_ms(until, moment_now()) == 0)
+		if (!await_again(until, POLL_MS))
 			return false;
-		(void)poll(NULL, 0, POLL_MS);
 		scan_processes(family, 0);
 	}
 	return true;

@@ -20,6 +20,10 @@ void process_reset_signals(void);
 /* Closes all descriptors from `first` on. */
 void process_close_from(int first);
 
+/* Lets the kernel send this signal when the parent exits, and exits if it
+ * already has. Call this after a change of user, which cancels it. */
+void process_end_with(pid_t parent, int signal_number);
+
 /* Unmaps all writable shared memory, such as that of a connection to Corosync.
  * Returns false if some may be left. */
 bool process_unmap_shared(void);

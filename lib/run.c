@@ -11,18 +11,18 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
-#include <sys/prctl.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "lib/account.h"
+#include "lib/child.h"
 #include "lib/clean_environment.h"
+#include "lib/file.h"
 #include "lib/process.h"
+#include "lib/process_watch.h"
 #include "lib/socket_holder.h"
 #include "lib/why.h"
 
@@ -78,45 +78,29 @@ run_home_is_safe(const char *home, const char *program, uid_t uid,
  * successful exec closes.
  */
 
-enum spawn_step {
-	SPAWN_OUTPUT,
-	SPAWN_USER,
-	SPAWN_HOME,
-	SPAWN_DIRECTORY,
-	SPAWN_EXEC,
-};
-
-/* What a child that fails before exec writes into the pipe to its parent. */
-struct spawn_failure {
-	enum spawn_step step;
-	int error; /* errno */
-};
-
 /*
  * The exit status of a child whose exec has failed, as in a shell. The parent
  * does not rely on it.
  */
 #define FAILED_TO_START 127
 
-/* Returns the last component of argv[0]. */
-static const char *
-spawn_program(const struct run *run)
+/* In the child: reports the reason, and exits. If that write fails, the parent
+ * still sees the exit status. */
+static void __attribute__((noreturn))
+spawn_fail(int failure_fd, const struct why *why)
 {
-	const char *slash = strrchr(run->argv[0], '/');
-
-	return slash != NULL ? slash + 1 : run->argv[0];
+	(void)file_write_all(failure_fd, why, sizeof(*why));
+	_exit(FAILED_TO_START);
 }
 
-/* In the child: reports the failure with errno, and exits. */
 static void __attribute__((noreturn))
-spawn_fail(int failure_fd, enum spawn_step step)
+spawn_fail_output(const struct run *run, int failure_fd)
 {
-	struct spawn_failure failure = { step, errno };
-	ssize_t written = write(failure_fd, &failure, sizeof(failure));
+	struct why why;
 
-	/* If the write fails, the parent still sees the exit status. */
-	(void)written;
-	_exit(FAILED_TO_START);
+	why_set(&why, "%s could not be started: no output for it: %s",
+	    file_basename(run->argv[0]), strerror(errno));
+	spawn_fail(failure_fd, &why);
 }
 
 /* Sets up stdin, stdout and stderr, and closes all other descriptors except for
@@ -136,7 +120,7 @@ arrange_descriptors(const struct run *run, int out_fd, int failure_fd)
 	if (dup2(in_fd, STDIN_FILENO) < 0 || dup2(out_fd, STDOUT_FILENO) < 0 ||
 	    dup2(run->drops_stderr ? null_fd : out_fd, STDERR_FILENO) < 0 ||
 	    dup3(failure_fd, 3, O_CLOEXEC) < 0)
-		spawn_fail(failure_fd, SPAWN_OUTPUT);
+		spawn_fail_output(run, failure_fd);
 	process_close_from(4);
 	return 3;
 }
@@ -162,16 +146,29 @@ become_user(const struct run *run)
 	return setuid(run->uid) == 0;
 }
 
-/* Lets the kernel send death_signal to this process when the parent exits. Call
- * this after the change of user, which resets PR_SET_PDEATHSIG. */
-static void
-die_with(pid_t parent, int death_signal)
+/* In the child: changes to the program's user and directory. */
+static bool
+spawn_prepare(const struct run *run, struct why *why)
 {
-	if (death_signal == 0)
-		return;
-	prctl(PR_SET_PDEATHSIG, (unsigned long)death_signal);
-	if (getppid() != parent)
-		raise(death_signal); /* the parent has exited meanwhile */
+	const char *program = file_basename(run->argv[0]);
+	struct foreign_file stranger;
+
+	if (run->home != NULL)
+		process_end_priority();
+	if (!become_user(run))
+		return why_fail(why,
+		    "%s could not be started as user id %u: %s", program,
+		    (unsigned)run->uid, strerror(errno));
+	if (run->home != NULL &&
+	    (geteuid() == 0 ||
+		!run_home_is_safe(run->home, program, geteuid(), &stranger)))
+		return why_fail(why,
+		    "%s is not started: it, or a directory of %s, belongs to "
+		    "another user than root and the one who would run it",
+		    program, run->home);
+	return run->directory == NULL || chdir(run->directory) == 0 ||
+	       why_fail(why, "%s could not be started in %s: %s", program,
+		   run->directory, strerror(errno));
 }
 
 /*
@@ -182,69 +179,23 @@ die_with(pid_t parent, int death_signal)
 static void __attribute__((noreturn)) spawn_exec(const struct run *run,
     int out_fd, int failure_fd, int death_signal, pid_t parent)
 {
-	struct foreign_file stranger = { 0 };
+	struct why why;
 
 	process_reset_signals();
 	failure_fd = arrange_descriptors(run, out_fd, failure_fd);
-	if (run->home != NULL)
-		process_end_priority();
-	if (!become_user(run))
-		spawn_fail(failure_fd, SPAWN_USER);
-	if (run->home != NULL &&
-	    (geteuid() == 0 || !run_home_is_safe(run->home, spawn_program(run),
-				   geteuid(), &stranger))) {
-		errno = EPERM;
-		spawn_fail(failure_fd, SPAWN_HOME);
-	}
-	if (run->directory != NULL && chdir(run->directory) != 0)
-		spawn_fail(failure_fd, SPAWN_DIRECTORY);
-	die_with(parent, death_signal);
+	if (!spawn_prepare(run, &why))
+		spawn_fail(failure_fd, &why);
+	if (death_signal != 0)
+		process_end_with(parent, death_signal);
 	if (run->env != NULL)
 		environ = (char **)(uintptr_t)run->env;
 	else
 		clean_environment();
 	execvp(run->argv[0], (char *const *)(uintptr_t)run->argv);
-	spawn_fail(failure_fd, SPAWN_EXEC);
+	why_set(
+	    &why, "%s could not be started: %s", run->argv[0], strerror(errno));
+	spawn_fail(failure_fd, &why);
 }
-
-/* In the parent: describes a failure that was read from the pipe. */
-static void
-spawn_describe_failure(
-    const struct run *run, const struct spawn_failure *failure, struct why *why)
-{
-	const char *program = spawn_program(run);
-
-	switch (failure->step) {
-	case SPAWN_OUTPUT:
-		why_set(why, "%s could not be started: no output for it: %s",
-		    program, strerror(failure->error));
-		return;
-	case SPAWN_USER:
-		why_set(why, "%s could not be started as user id %u: %s",
-		    program, (unsigned)run->uid, strerror(failure->error));
-		return;
-	case SPAWN_HOME:
-		why_set(why,
-		    "%s is not started: it, or a directory of %s, belongs to "
-		    "another user than root and the one who would run it",
-		    program, run->home);
-		return;
-	case SPAWN_DIRECTORY:
-		why_set(why, "%s could not be started in %s: %s", program,
-		    run->directory, strerror(failure->error));
-		return;
-	case SPAWN_EXEC:
-		why_set(why, "%s could not be started: %s", run->argv[0],
-		    strerror(failure->error));
-		return;
-	}
-}
-
-/* Missing in headers older than Linux 5.3; the number is the same on all
- * architectures. */
-#ifndef SYS_pidfd_open
-#define SYS_pidfd_open 434
-#endif
 
 enum {
 	TERM_GRACE_MS = 500, /* from SIGTERM to SIGKILL */
@@ -272,24 +223,6 @@ struct running_program {
 	struct moment until; /* end of this phase */
 };
 
-static void
-close_fd(int *fd)
-{
-	if (*fd >= 0)
-		close(*fd);
-	*fd = -1;
-}
-
-/*
- * Returns a descriptor that becomes readable when the process exits. The
- * descriptor is close-on-exec.
- */
-static int
-open_pidfd(pid_t pid)
-{
-	return (int)syscall(SYS_pidfd_open, pid, 0);
-}
-
 static bool
 start_child(
     const struct run *run, struct running_program *child, struct why *why)
@@ -304,11 +237,11 @@ start_child(
 	child->line = 0;
 	if (pipe2(out, O_CLOEXEC) != 0 || pipe2(failure, O_CLOEXEC) != 0 ||
 	    (child->pid = fork()) < 0) {
-		why_set(why, "%s could not be started: %s", spawn_program(run),
-		    strerror(errno));
+		why_set(why, "%s could not be started: %s",
+		    file_basename(run->argv[0]), strerror(errno));
 		for (int i = 0; i < 2; i++) {
-			close_fd(&out[i]);
-			close_fd(&failure[i]);
+			file_close(&out[i]);
+			file_close(&failure[i]);
 		}
 		return false;
 	}
@@ -335,7 +268,7 @@ start_child(
 	child->failure_fd = failure[0];
 	fcntl(child->out_fd, F_SETFL, O_NONBLOCK);
 	fcntl(child->failure_fd, F_SETFL, O_NONBLOCK);
-	child->pidfd = open_pidfd(child->pid);
+	child->pidfd = process_open_pidfd(child->pid);
 	return true;
 }
 
@@ -404,7 +337,7 @@ read_output(struct run *run, struct running_program *child)
 			report_lines(run, child, (size_t)n);
 	}
 	if (n == 0 || (n < 0 && errno != EAGAIN && errno != EINTR))
-		close_fd(&child->out_fd);
+		file_close(&child->out_fd);
 	return n;
 }
 
@@ -548,7 +481,7 @@ static void
 describe_exit(
     struct run *run, struct moment begun, bool reaped, struct why *why)
 {
-	const char *program = spawn_program(run);
+	const char *program = file_basename(run->argv[0]);
 	char line[WHY_MAX / 2];
 	const char *colon;
 
@@ -581,7 +514,7 @@ describe_exit(
 static bool
 reap_child(struct run *run, struct running_program *child, struct why *why)
 {
-	struct spawn_failure failure;
+	struct why failure;
 	bool failed_to_start = read(child->failure_fd, &failure,
 				   sizeof(failure)) == sizeof(failure);
 	int status = 0;
@@ -589,14 +522,12 @@ reap_child(struct run *run, struct running_program *child, struct why *why)
 
 	if (run->keeps_end && child->out_fd >= 0)
 		read_remaining_output(run, child);
-	close_fd(&child->out_fd);
-	close_fd(&child->failure_fd);
-	close_fd(&child->pidfd);
+	file_close(&child->out_fd);
+	file_close(&child->failure_fd);
+	file_close(&child->pidfd);
 	output_buffer(run)[run->noutput] = '\0';
-	if (failed_to_start) {
-		spawn_describe_failure(run, &failure, why);
-		return false;
-	}
+	if (failed_to_start)
+		return why_fail(why, "%.*s", WHY_MAX - 1, failure.text);
 	if (reaped && WIFSIGNALED(status))
 		run->signal = WTERMSIG(status);
 	if (reaped && WIFEXITED(status) && !run->timed_out)
@@ -629,7 +560,8 @@ start_in_time(struct run *run, struct running_program *child, struct why *why)
 	if (moment_left_ms(run->deadline, moment_now()) > 0)
 		return start_child(run, child, why);
 	run->timed_out = true;
-	return why_fail(why, "no time was left to run %s", spawn_program(run));
+	return why_fail(
+	    why, "no time was left to run %s", file_basename(run->argv[0]));
 }
 
 /* Advances all children; returns false when all have ended. */
@@ -684,13 +616,11 @@ become_detached(const struct run *run, const char *output_path, int failure_fd,
 	int out_fd = -1;
 
 	setsid();
-	if (output_path != NULL) {
-		out_fd = open(output_path,
-		    O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_CLOEXEC,
-		    0640);
-		if (out_fd < 0)
-			spawn_fail(failure_fd, SPAWN_OUTPUT);
-	}
+	if (output_path != NULL &&
+	    (out_fd = open(output_path,
+		 O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_CLOEXEC,
+		 0640)) < 0)
+		spawn_fail_output(run, failure_fd);
 	spawn_exec(run, out_fd, failure_fd, run->death_signal, parent);
 }
 
@@ -699,36 +629,19 @@ become_detached(const struct run *run, const char *output_path, int failure_fd,
 static bool
 has_started(const struct run *run, int failure_fd, struct why *why)
 {
-	struct moment now = moment_now(), until = moment_after(now, START_MS);
-	struct pollfd fds = { failure_fd, POLLIN, 0 };
-	struct spawn_failure failure;
+	struct moment until = moment_after(moment_now(), START_MS);
+	struct why failure;
 	ssize_t n;
 
 	if (moment_is_set(run->deadline))
 		until = moment_earlier(until, run->deadline);
-	while (poll(&fds, 1, (int)moment_left_ms(until, now)) < 0 &&
-	       errno == EINTR)
-		now = moment_now();
-	n = fds.revents == 0 ? -1 : read(failure_fd, &failure, sizeof(failure));
+	n = file_read_until(failure_fd, until, &failure, sizeof(failure));
 	if (n == sizeof(failure))
-		spawn_describe_failure(run, &failure, why);
+		why_set(why, "%.*s", WHY_MAX - 1, failure.text);
 	else if (n != 0)
-		why_set(
-		    why, "%s could not be started in time", spawn_program(run));
+		why_set(why, "%s could not be started in time",
+		    file_basename(run->argv[0]));
 	return n == 0;
-}
-
-/* Kills a child that did not reach its exec, because it failed or is blocked in
- * a name service or file system. */
-static void
-end_unstarted(pid_t pid)
-{
-	struct pollfd fds = { open_pidfd(pid), POLLIN, 0 };
-
-	kill(pid, SIGKILL);
-	poll(&fds, 1, fds.fd < 0 ? NO_PIDFD_MS : KILL_GRACE_MS);
-	close_fd(&fds.fd);
-	waitpid(pid, NULL, WNOHANG);
 }
 
 bool
@@ -745,14 +658,16 @@ run_detached(const struct run *run, const char *output_path, pid_t *ret_pid,
 	}
 	if (pid < 0)
 		return why_fail(why, "%s could not be started: %s",
-		    spawn_program(run), strerror(errno));
+		    file_basename(run->argv[0]), strerror(errno));
 	if (pid == 0)
 		become_detached(run, output_path, failure[1], parent);
 	close(failure[1]);
 	started = has_started(run, failure[0], why);
 	close(failure[0]);
 	if (!started) {
-		end_unstarted(pid);
+		/* It has failed, or is blocked in a name service or file
+		 * system. */
+		child_end(&(struct child){ .pid = pid, .fd = -1 });
 		return false;
 	}
 	if (ret_pid != NULL)

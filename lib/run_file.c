@@ -4,13 +4,13 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
-#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "lib/await.h"
 #include "lib/own_files.h"
 
 /* Interval between attempts to lock. Locks are held for milliseconds, and there
@@ -20,8 +20,7 @@
 /*
  * Opens the lock file with mode 0600. If another user could open and lock it,
  * the agent would wait for the lock and take the disk for hung. The mode is
- * corrected, because older GaussHA versions could create the file readable for
- * all.
+ * corrected in case an earlier release has left the file readable for all.
  */
 static int
 open_file(const char *resource, const char *suffix)
@@ -49,11 +48,8 @@ run_file_lock(const char *resource, const char *suffix, struct moment deadline)
 	int fd = open_file(resource, suffix);
 
 	while (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
-		if (errno == EWOULDBLOCK &&
-		    moment_left_ms(deadline, moment_now()) > 0) {
-			(void)poll(NULL, 0, TRY_AGAIN_MS);
+		if (errno == EWOULDBLOCK && await_again(deadline, TRY_AGAIN_MS))
 			continue;
-		}
 		close(fd);
 		errno = EWOULDBLOCK;
 		return -1;

@@ -1,39 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "lib/shell_words.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "lib/text.h"
 
-/* A string to which text is appended. */
-struct word_buffer {
-	char *bytes;
-	size_t n, size;
-	bool ok;
-};
-
-static void
-add(struct word_buffer *text, const char *more, size_t n)
-{
-	text->ok = text->ok && text->n + n < text->size;
-	if (!text->ok)
-		return;
-	memcpy(text->bytes + text->n, more, n);
-	text->n += n;
-}
-
-static void
-add_string(struct word_buffer *text, const char *more)
-{
-	add(text, more, strlen(more));
-}
-
 static bool
-end(struct word_buffer *text)
+end(struct text_buffer *text)
 {
-	if (text->size > 0)
-		text->bytes[text->ok ? text->n : 0] = '\0';
+	if (!text->ok && text->size > 0)
+		text->text[0] = '\0';
 	return text->ok;
 }
 
@@ -41,15 +17,13 @@ end(struct word_buffer *text)
  * "escaped". */
 static void
 add_between(
-    struct word_buffer *text, char quote, const char *escaped, const char *word)
+    struct text_buffer *text, char quote, const char *escaped, const char *word)
 {
-	add(text, &quote, 1);
-	for (; *word != '\0'; word++)
-		if (*word == quote)
-			add_string(text, escaped);
-		else
-			add(text, word, 1);
-	add(text, &quote, 1);
+	text_buffer_add(text, "%c", quote);
+	for (const char *at; (at = strchr(word, quote)) != NULL; word = at + 1)
+		text_buffer_add(
+		    text, "%.*s%s", (int)(at - word), word, escaped);
+	text_buffer_add(text, "%s%c", word, quote);
 }
 
 static bool
@@ -61,52 +35,31 @@ has_control(const char *word)
 }
 
 static void
-add_octal(struct word_buffer *text, const char *bytes, size_t n)
+add_escaped(struct text_buffer *text, const char *word)
 {
-	char octal[8];
-
-	for (; n > 0; bytes++, n--) {
-		snprintf(octal, sizeof(octal), "\\%03o",
-		    (unsigned)(unsigned char)*bytes);
-		add_string(text, octal);
-	}
-}
-
-static void
-add_escaped(struct word_buffer *text, const char *word)
-{
-	add_string(text, "$'");
+	text_buffer_add(text, "$'");
 	while (*word != '\0') {
-		size_t n = text_control_length(word);
+		size_t n = strchr("'\\", *word) != NULL
+			       ? 1
+			       : text_control_length(word);
 
-		if (n == 0 && *word != '\'' && *word != '\\') {
-			add(text, word++, 1);
-			continue;
-		}
-		n += n == 0;
-		add_octal(text, word, n);
-		word += n;
+		if (n == 0)
+			text_buffer_add(text, "%c", *word++);
+		for (; n > 0; n--)
+			text_buffer_add(text, "\\%03o", (unsigned char)*word++);
 	}
-	add_string(text, "'");
+	text_buffer_add(text, "'");
 }
 
 static void
-add_quoted(struct word_buffer *text, const char *word)
+add_quoted(struct text_buffer *text, const char *word)
 {
-	static const char plain[] = "abcdefghijklmnopqrstuvwxyz"
-				    "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-				    "-_=./:,%@+";
-
-	if (word[0] != '\0' && strspn(word, plain) == strlen(word)) {
-		add_string(text, word);
-		return;
-	}
-	if (has_control(word)) {
+	if (text_has_only(word, TEXT_ALNUM "-_=./:,%@+"))
+		text_buffer_add(text, "%s", word);
+	else if (has_control(word))
 		add_escaped(text, word);
-		return;
-	}
 	/* Double quotes are easier to read than an escaped single quote. */
-	if (strchr(word, '\'') != NULL && strpbrk(word, "$`\\!") == NULL)
+	else if (strchr(word, '\'') != NULL && strpbrk(word, "$`\\!") == NULL)
 		add_between(text, '"', "\\\"", word);
 	else
 		add_between(text, '\'', "'\\''", word);
@@ -115,7 +68,7 @@ add_quoted(struct word_buffer *text, const char *word)
 bool
 shell_words_quote(const char *word, char *ret_word, size_t size)
 {
-	struct word_buffer text = { ret_word, 0, size, true };
+	struct text_buffer text = text_buffer_begin(ret_word, size);
 
 	add_quoted(&text, word);
 	return end(&text);
@@ -131,11 +84,11 @@ shell_words_path(const char *path, char ret_word[SHELL_WORDS_PATH_MAX])
 bool
 shell_words_join(const char *const args[], char *ret_command, size_t size)
 {
-	struct word_buffer text = { ret_command, 0, size, true };
+	struct text_buffer text = text_buffer_begin(ret_command, size);
 
 	for (size_t i = 0; args[i] != NULL; i++) {
 		if (i > 0)
-			add_string(&text, " ");
+			text_buffer_add(&text, " ");
 		add_quoted(&text, args[i]);
 	}
 	return end(&text);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "lib/tree.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -10,6 +9,9 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#include "lib/file.h"
+#include "lib/text.h"
 
 /*
  * The deepest nesting that is deleted, because each level keeps a descriptor
@@ -52,42 +54,25 @@ tree_open(const char *top, const char *below)
 	return fd;
 }
 
-static bool
-is_dots(const char *name)
-{
-	return strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
-}
-
 static int remove_entry(int directory, const char *name, unsigned depth);
 
 static int
 remove_content(int directory, const char *name, unsigned depth)
 {
-	int fd = depth < DEPTH_MAX ? open_at(directory, name) : -ELOOP;
-	const struct dirent *entry;
 	bool has_found = true;
 	int error = 0;
-	DIR *entries;
 
-	if (fd < 0)
-		return fd;
-	entries = fdopendir(fd);
-	if (entries == NULL) {
-		error = -errno;
-		close(fd);
-		return error;
-	}
 	for (unsigned i = 0; i < PASSES_MAX && has_found && error == 0; i++) {
-		has_found = false;
-		rewinddir(entries);
-		while (error == 0 && (entry = readdir(entries)) != NULL) {
-			if (is_dots(entry->d_name))
-				continue;
-			has_found = true;
-			error = remove_entry(fd, entry->d_name, depth + 1);
-		}
+		SCOPED_LISTING entry = { .fd = depth < DEPTH_MAX
+						   ? open_at(directory, name)
+						   : -ELOOP };
+
+		if (entry.fd < 0)
+			return entry.fd;
+		for (has_found = false; error == 0 && file_list_next(&entry);
+		     has_found = true)
+			error = remove_entry(entry.fd, entry.name, depth + 1);
 	}
-	closedir(entries);
 	return error;
 }
 
@@ -120,7 +105,8 @@ remove_entry(int directory, const char *name, unsigned depth)
 int
 tree_remove_at(int directory, const char *name)
 {
-	return is_dots(name) ? -EINVAL : remove_entry(directory, name, 0);
+	return text_has_word(". ..", name) ? -EINVAL
+					   : remove_entry(directory, name, 0);
 }
 
 int

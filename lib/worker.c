@@ -9,6 +9,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "lib/file.h"
 #include "lib/process.h"
 #include "lib/why.h"
 
@@ -16,7 +17,7 @@ pid_t
 worker_fork(void (*child_main)(int fd), int *ret_fd)
 {
 	sigset_t all, former;
-	int ends[2], error;
+	int ends[2];
 	pid_t pid;
 
 	*ret_fd = -1;
@@ -27,14 +28,11 @@ worker_fork(void (*child_main)(int fd), int *ret_fd)
 	pid = fork();
 	if (pid == 0)
 		child_main(ends[1]);
-	error = errno;
 	sigprocmask(SIG_SETMASK, &former, NULL);
-	close(ends[1]);
+	file_close(&ends[1]);
 	if (pid < 0)
-		close(ends[0]);
-	else
-		*ret_fd = ends[0];
-	errno = error;
+		file_close(&ends[0]);
+	*ret_fd = ends[0];
 	return pid;
 }
 
@@ -51,9 +49,9 @@ static struct {
 static void
 child_main(int fd)
 {
-	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+	process_end_with(next.parent, SIGKILL);
 	(void)prctl(PR_SET_NAME, next.name);
-	if (getppid() != next.parent || dup2(fd, 3) < 0)
+	if (dup2(fd, 3) < 0)
 		_exit(0);
 	process_close_from(4);
 	process_reset_signals();

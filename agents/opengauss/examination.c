@@ -10,6 +10,7 @@
 #include "gauss/defect.h"
 #include "gauss/log/server_log.h"
 #include "gauss/programs/conf_trial.h"
+#include "gauss/programs/process.h"
 #include "gauss/settings/requirements.h"
 #include "lib/log.h"
 #include "protocol/params.h"
@@ -160,20 +161,11 @@ examination_allows_start(const struct agent_observer *observer,
 	return defect.kind == DEFECT_NONE;
 }
 
-static enum start_cause
-cause_of_defect(const struct defect *defect)
-{
-	if (defect->kind == DEFECT_DAMAGE)
-		return decide_log_cause(defect->cause);
-	return defect->kind == DEFECT_DIRECTORY ? START_CAUSE_FILES
-						: START_CAUSE_UNKNOWN;
-}
-
 bool
 examination_explain_failure(const struct agent_observer *observer,
     struct moment deadline, struct start_failure *ret_failure)
 {
-	struct requirements found;
+	struct requirements found = { .damage = START_CAUSE_UNKNOWN };
 	struct defect defect;
 
 	(void)conf_trial_run(
@@ -182,7 +174,11 @@ examination_explain_failure(const struct agent_observer *observer,
 	    requirements_examine(
 		&observer->instance, share_of_time(deadline, FILES_MS), &found))
 		defect = found.start;
-	ret_failure->cause = cause_of_defect(&defect);
+	ret_failure->cause = START_CAUSE_UNKNOWN;
+	if (defect.kind == DEFECT_DAMAGE)
+		ret_failure->cause = found.damage;
+	else if (defect.kind == DEFECT_DIRECTORY)
+		ret_failure->cause = START_CAUSE_FILES;
 	why_set(&ret_failure->message, "%s", defect.cause);
 	return defect.kind != DEFECT_NONE;
 }

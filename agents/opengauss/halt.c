@@ -21,6 +21,7 @@
 #include "gauss/sessions/session.h"
 #include "lib/log.h"
 #include "lib/moment.h"
+#include "lib/process_watch.h"
 #include "protocol/params.h"
 
 enum end

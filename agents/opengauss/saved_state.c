@@ -12,10 +12,11 @@
 #include <unistd.h>
 
 #include "agents/opengauss/faults.h"
-#include "gauss/programs/proc_table.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/own_files.h"
+#include "lib/proc_table.h"
+#include "lib/process_watch.h"
 #include "lib/run_file.h"
 #include "lib/text.h"
 #include "protocol/files.h"

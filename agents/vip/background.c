@@ -3,18 +3,19 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/file.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
+#include "lib/await.h"
 #include "lib/child.h"
+#include "lib/file.h"
 #include "lib/ip.h"
 #include "lib/own_files.h"
 #include "lib/process.h"
+#include "lib/process_watch.h"
 #include "lib/why.h"
 #include "protocol/files.h"
 #include "protocol/tcp_list.h"
@@ -65,9 +66,8 @@ lock(int fd, struct moment until)
 	while (flock(fd, LOCK_EX | LOCK_NB) != 0) {
 		if (errno != EWOULDBLOCK && errno != EINTR)
 			return ADDRESS_LOCK_IMPOSSIBLE;
-		if (moment_left_ms(until, moment_now()) == 0)
+		if (!await_again(until, AGAIN_MS))
 			return ADDRESS_LOCK_BUSY;
-		(void)poll(NULL, 0, AGAIN_MS);
 	}
 	return ADDRESS_LOCK_OURS;
 }
@@ -85,14 +85,6 @@ background_unlock_address(int fd)
 	if (fd >= 0)
 		close(fd);
 }
-
-/* These system calls need Linux 5.3; the headers may be older. */
-#ifndef SYS_pidfd_send_signal
-#define SYS_pidfd_send_signal 424
-#endif
-#ifndef SYS_pidfd_open
-#define SYS_pidfd_open 434
-#endif
 
 #define KILL_POLL_MS 1
 
@@ -117,17 +109,10 @@ find_holder(int fd)
 static void
 kill_holder(int fd, pid_t pid)
 {
-	int pidfd = (int)syscall(SYS_pidfd_open, pid, 0);
-	bool unknown = pidfd < 0 && errno == ENOSYS;
+	SCOPED_FD pidfd = process_open_pidfd(pid);
 
-	if (find_holder(fd) != pid)
-		unknown = false;
-	else if (pidfd >= 0)
-		(void)syscall(SYS_pidfd_send_signal, pidfd, SIGKILL, NULL, 0);
-	if (unknown)
-		(void)kill(pid, SIGKILL);
-	if (pidfd >= 0)
-		close(pidfd);
+	if (find_holder(fd) == pid)
+		(void)process_signal(pidfd, pid, SIGKILL);
 }
 
 bool
@@ -140,9 +125,8 @@ background_kill(int lock_fd, struct moment until)
 			return true;
 		if (pid != UNKNOWN)
 			kill_holder(lock_fd, pid);
-		if (moment_left_ms(until, moment_now()) == 0)
+		if (!await_again(until, KILL_POLL_MS))
 			return false;
-		(void)poll(NULL, 0, KILL_POLL_MS);
 	}
 }
 

@@ -14,6 +14,7 @@
 #include "backup/restore/restore_steps.h"
 #include "cli/terminal/language.h"
 #include "cli/times.h"
+#include "gauss/owner.h"
 #include "gauss/wal/wal_files.h"
 #include "lib/text.h"
 
@@ -165,15 +166,6 @@ restore_target_add(const struct restore_target *target, time_t restore_s,
 
 #define DONE       "recovery.done"
 #define CONTROL_MS 30000
-
-/* Returns the rest of the line after "marker", or NULL if the line lacks it. */
-static const char *
-text_after(const char *line, const char *marker)
-{
-	const char *found = strstr(line, marker);
-
-	return found == NULL ? NULL : found + strlen(marker);
-}
 
 static void
 parse_error(const char *line, struct recovery_log *log)

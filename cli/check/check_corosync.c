@@ -11,7 +11,7 @@
 #include "cli/items.h"
 #include "cli/tool.h"
 #include "cpg/decide_device_votes.h"
-#include "gauss/programs/proc_table.h"
+#include "lib/proc_table.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/programs/proc_table.h"
 #include "lib/byte_order_mark.h"
+#include "lib/proc_table.h"
 #include "lib/text.h"
 
 void

@@ -31,7 +31,6 @@
 #include "gauss/files/no_data.h"
 #include "gauss/files/small_file.h"
 #include "gauss/owner.h"
-#include "gauss/programs/proc_table.h"
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/hba.h"
 #include "gauss/settings/replconninfo.h"

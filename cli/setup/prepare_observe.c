@@ -19,10 +19,10 @@
 #include "cli/setup/decide_prepare.h"
 #include "cli/tool.h"
 #include "gauss/instance.h"
-#include "gauss/programs/proc_table.h"
 #include "gauss/programs/server_sockets.h"
 #include "lib/firewalld_sets.h"
 #include "lib/own_files.h"
+#include "lib/proc_table.h"
 #include "lib/run.h"
 #include "protocol/files.h"
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/data_files.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <fnmatch.h>
@@ -14,7 +13,9 @@
 #include "gauss/files/volumes.h"
 #include "gauss/instance.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/file.h"
 #include "lib/text.h"
+#include "lib/worker.h"
 
 #define BYTES_MB  (UINT64_C(1024) * 1024)
 #define DEPTH_MAX 32
@@ -28,18 +29,19 @@ static const char *const not_copied[] = { "pgsql_tmp*", "*/pgsql_tmp*",
 	"pg_location", "pg_errorinfo", "pg_rewind_bak*", "pg_rewind_filemap*",
 	"full_upgrade_bak", "postgresql.conf.bak", "postgresql.conf.bak.old",
 	"postgresql.conf.guc.bak", "client.crt", "client.key", "server.crt",
-	"server.key", "server.key.cipher", "server.key.rand", "pg_xlog/[!0]*" };
+	"server.key", "server.key.cipher", "server.key.rand", "pg_xlog/[!0]*",
+	NULL };
 
-enum { LOG, CERTIFICATE, KEY, AUTHORITIES, REVOCATIONS, NSETTINGS };
+enum { LOG, CERTIFICATE, KEY, AUTHORITIES, REVOCATIONS, NODE_NAME, NSETTINGS };
 
 struct data_walk {
-	/* These settings name further files that a build does not copy. */
+	/* Those before NODE_NAME name further files that a build does not copy.
+	 */
 	struct conf_setting settings[NSETTINGS];
 	char name[PATH_MAX]; /* current entry, relative to the data directory */
 	dev_t device;        /* of the data directory */
 	uint64_t bytes, wal_bytes;
 	struct data_files *files;
-	struct conf_setting node_name;
 	/* The other disks that have tablespaces. */
 	unsigned ndisks;
 	struct disk_share {
@@ -51,10 +53,7 @@ struct data_walk {
 bool
 data_files_is_never_copied(const char *name)
 {
-	for (size_t i = 0; i < sizeof(not_copied) / sizeof(not_copied[0]); i++)
-		if (fnmatch(not_copied[i], name, 0) == 0)
-			return true;
-	return false;
+	return text_matches_any(name, not_copied, 0);
 }
 
 /* A backup that is recovered beside the node's database shares its locations,
@@ -62,10 +61,10 @@ data_files_is_never_copied(const char *name)
 static bool
 is_own_tablespace(const struct data_walk *walk)
 {
-	const char *own = walk->node_name.value;
+	const char *own = walk->settings[NODE_NAME].value;
 	const size_t n = strlen(walk->name), nown = strlen(own);
 
-	if (strncmp(own, TABLESPACE_PRIVATE, strlen(TABLESPACE_PRIVATE)) == 0)
+	if (text_starts(own, TABLESPACE_PRIVATE))
 		return n > nown && strcmp(walk->name + n - nown, own) == 0;
 	return strstr(walk->name, ".before-") == NULL &&
 	       strstr(walk->name, "_" TABLESPACE_PRIVATE) == NULL;
@@ -80,7 +79,7 @@ is_copied(const struct data_walk *walk)
 {
 	if (data_files_is_never_copied(walk->name))
 		return false;
-	for (size_t i = 0; i < NSETTINGS; i++)
+	for (size_t i = 0; i < NODE_NAME; i++)
 		if (strcmp(walk->settings[i].value, walk->name) == 0)
 			return false;
 	return fnmatch("pg_tblspc/*/*", walk->name, FNM_PATHNAME) != 0 ||
@@ -105,7 +104,7 @@ static void
 visit_file(
     struct data_walk *walk, int parent, const char *name, const struct stat *st)
 {
-	if (strncmp(walk->name, "pg_xlog/", strlen("pg_xlog/")) != 0)
+	if (!text_starts(walk->name, "pg_xlog/"))
 		walk->bytes += (uint64_t)st->st_size;
 	else if (st->st_dev == walk->device)
 		walk->wal_bytes += (uint64_t)st->st_size;
@@ -119,36 +118,26 @@ static void
 walk_directory(
     struct data_walk *walk, int parent, const char *name, unsigned depth)
 {
-	int fd = openat(parent, name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	DIR *directory = fd < 0 ? NULL : fdopendir(fd);
-	size_t n = strlen(walk->name);
-	const struct dirent *entry;
+	SCOPED_LISTING entry = { .fd = openat(parent, name,
+				     O_RDONLY | O_DIRECTORY | O_CLOEXEC) };
+	const size_t n = strlen(walk->name);
 	struct stat st;
 
-	if (directory == NULL) {
-		note_error(walk, errno);
-		if (fd >= 0)
-			close(fd);
-		return;
-	}
-	for (errno = 0; (entry = readdir(directory)) != NULL; errno = 0) {
-		walk->name[n] = '\0';
-		TEXT_APPEND(
-		    walk->name, "%s%s", n > 0 ? "/" : "", entry->d_name);
-		if (strcmp(entry->d_name, ".") == 0 ||
-		    strcmp(entry->d_name, "..") == 0 || !is_copied(walk))
+	entry.error = entry.fd < 0 ? errno : 0;
+	for (; file_list_next(&entry); walk->name[n] = '\0') {
+		TEXT_APPEND(walk->name, "%s%s", n > 0 ? "/" : "", entry.name);
+		if (!is_copied(walk))
 			continue;
-		if (fstatat(fd, entry->d_name, &st, AT_SYMLINK_NOFOLLOW) != 0)
+		if (fstatat(entry.fd, entry.name, &st, AT_SYMLINK_NOFOLLOW) !=
+		    0)
 			note_error(walk, errno);
 		else if (S_ISREG(st.st_mode))
-			visit_file(walk, fd, entry->d_name, &st);
+			visit_file(walk, entry.fd, entry.name, &st);
 		else if (S_ISDIR(st.st_mode) && depth < DEPTH_MAX)
-			walk_directory(walk, fd, entry->d_name, depth + 1);
+			walk_directory(walk, entry.fd, entry.name, depth + 1);
 	}
-	walk->name[n] = '\0';
-	if (errno != 0)
-		note_error(walk, errno);
-	closedir(directory);
+	if (entry.error != 0)
+		note_error(walk, entry.error);
 }
 /* NOLINTEND(misc-no-recursion) */
 
@@ -205,9 +194,9 @@ walk_all_files(const struct instance *instance, struct data_files *files,
 		    [CERTIFICATE] = { .name = "ssl_cert_file" },
 		    [KEY] = { .name = "ssl_key_file" },
 		    [AUTHORITIES] = { .name = "ssl_ca_file" },
-		    [REVOCATIONS] = { .name = "ssl_crl_file" } },
-		.files = files,
-		.node_name = { .name = TABLESPACE_NAME_SETTING }
+		    [REVOCATIONS] = { .name = "ssl_crl_file" },
+		    [NODE_NAME] = { .name = TABLESPACE_NAME_SETTING } },
+		.files = files
 	};
 	if (stat(instance->datadir, &st) != 0)
 		return false;
@@ -216,8 +205,6 @@ walk_all_files(const struct instance *instance, struct data_files *files,
 		instance, "postgresql.conf", walk->settings, NSETTINGS, NULL) ||
 	    !walk->settings[LOG].found)
 		TEXT_COPY(walk->settings[LOG].value, "pg_log");
-	(void)conf_file_read(
-	    instance, "postgresql.conf", &walk->node_name, 1, NULL);
 	walk_directory(walk, AT_FDCWD, instance->datadir, 0);
 	volumes_each(instance->datadir, walk_volume, walk);
 	files->mb = (uint32_t)(walk->bytes / BYTES_MB) + 1;
@@ -263,15 +250,6 @@ data_files_measure_room(const struct instance *instance, struct data_room *room)
 }
 
 static void
-sanitize_flag(bool *flag)
-{
-	unsigned char byte;
-
-	memcpy(&byte, flag, 1);
-	*flag = byte != 0;
-}
-
-static void
 sanitize_file(struct bad_file *file)
 {
 	file->name[BAD_FILE_NAME_MAX - 1] = '\0';
@@ -281,8 +259,8 @@ sanitize_file(struct bad_file *file)
 void
 data_files_sanitize(struct data_files *files)
 {
-	sanitize_flag(&files->has_tablespaces);
-	sanitize_flag(&files->is_loss_confirmed);
+	untrusted_read_flag(&files->has_tablespaces);
+	untrusted_read_flag(&files->is_loss_confirmed);
 	sanitize_file(&files->unreadable);
 	sanitize_file(&files->lost);
 }

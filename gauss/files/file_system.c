@@ -9,43 +9,35 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
-#include <unistd.h>
 
-#include "gauss/files/small_file.h"
+#include "lib/file.h"
 #include "lib/text.h"
 
 /* Reads the kernel's mount ID, which also distinguishes bind mounts. */
 static bool
 mount_id_of(int fd, long *ret_id)
 {
-	char name[16], text[512];
-	const char *line;
-	ssize_t n;
+	char text[512];
+	const char *value;
 
-	snprintf(name, sizeof(name), "%d", fd);
-	n = small_file_read("/proc/self/fdinfo", name, text, sizeof(text));
-	line = n < 0 ? NULL : strstr(text, "mnt_id:");
-	if (line == NULL) {
-		errno = n < 0 ? (int)-n : ENOTSUP;
+	if (file_read(PATH_OF("/proc/self/fdinfo/%d", fd), text, sizeof(text)) <
+	    0)
+		return false;
+	value = text_after(text, "mnt_id:");
+	if (value == NULL) {
+		errno = ENOTSUP;
 		return false;
 	}
-	*ret_id = strtol(line + strlen("mnt_id:"), NULL, 10);
+	*ret_id = strtol(value, NULL, 10);
 	return true;
 }
 
 static bool
 mount_id(const char *path, long *ret_id)
 {
-	int fd = open(path, O_PATH | O_DIRECTORY | O_CLOEXEC), error;
-	bool is_read;
+	SCOPED_FD fd = open(path, O_PATH | O_DIRECTORY | O_CLOEXEC);
 
-	if (fd < 0)
-		return false;
-	is_read = mount_id_of(fd, ret_id);
-	error = errno;
-	close(fd);
-	errno = error;
-	return is_read;
+	return fd >= 0 && mount_id_of(fd, ret_id);
 }
 
 bool
@@ -55,6 +47,16 @@ file_system_is_mounted(int fd, int parent)
 
 	return mount_id_of(fd, &id) && mount_id_of(parent, &id_above) &&
 	       id != id_above;
+}
+
+/* Returns true if the path is at or below a mount point other than "/". */
+static bool
+is_above(const char *mount, const char *path)
+{
+	const size_t n = strlen(mount);
+
+	return n > 1 && n < PATH_MAX && text_starts(path, mount) &&
+	       strchr("/", path[n]) != NULL;
 }
 
 bool
@@ -69,15 +71,11 @@ file_system_find_listed(
 	snprintf(ret_mount, size, "/");
 	if (file == NULL)
 		return false;
-	while (getmntent_r(file, &entry, line, sizeof(line)) != NULL) {
-		size_t n = strlen(entry.mnt_dir);
-
-		if (n <= longest || strncmp(path, entry.mnt_dir, n) != 0 ||
-		    (path[n] != '/' && path[n] != '\0'))
-			continue;
-		longest = n;
-		snprintf(ret_mount, size, "%s", entry.mnt_dir);
-	}
+	while (getmntent_r(file, &entry, line, sizeof(line)) != NULL)
+		if (strlen(entry.mnt_dir) > longest &&
+		    is_above(entry.mnt_dir, path))
+			longest = (size_t)snprintf(
+			    ret_mount, size, "%s", entry.mnt_dir);
 	endmntent(file);
 	return true;
 }
@@ -148,15 +146,6 @@ file_system_is_same(const struct file_system *a, const struct file_system *b)
 		return false;
 	return a->id != 0 || b->id != 0 ? a->id == b->id
 					: a->device == b->device;
-}
-
-static bool
-is_above(const char *mount, const char *directory)
-{
-	size_t n = strlen(mount);
-
-	return n > 1 && n < PATH_MAX && strncmp(mount, directory, n) == 0 &&
-	       strchr("/", directory[n]) != NULL;
 }
 
 static bool

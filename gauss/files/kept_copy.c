@@ -19,6 +19,7 @@
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_start.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/file.h"
 #include "lib/shell_words.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -62,10 +63,10 @@ kept_directory_origin_length(const char *path)
 static size_t
 parent_length(const char *path)
 {
-	const char *slash = strrchr(path, '/');
-
-	return slash == NULL ? 0 : (size_t)(slash - path) + 1;
+	return (size_t)(file_basename(path) - path);
 }
+
+#define PARENT_OF(path) PATH_OF("%.*s", (int)parent_length(path), path)
 
 bool
 kept_directory_is_beside(const char *a, const char *b)
@@ -82,11 +83,11 @@ kept_directory_is_beside(const char *a, const char *b)
 static bool
 leads_outside(const char *directory, const char *name)
 {
-	char path[2 * PATH_MAX], target[PATH_MAX];
+	const char *path = PATH_OF("%s/%s", directory, name);
+	char target[PATH_MAX];
 	size_t n = strlen(directory);
 	struct stat st, own;
 
-	snprintf(path, sizeof(path), "%s/%s", directory, name);
 	if (lstat(path, &st) != 0)
 		return errno != ENOENT;
 	return realpath(path, target) == NULL ||
@@ -144,11 +145,10 @@ has_outer_tablespace(const struct instance *instance, bool is_of_node)
 static bool
 is_mount_point(const char *directory)
 {
-	char path[PATH_MAX + 16];
 	struct stat own, parent;
 
-	snprintf(path, sizeof(path), "%s/..", directory);
-	return stat(directory, &own) == 0 && stat(path, &parent) == 0 &&
+	return stat(directory, &own) == 0 &&
+	       stat(PATH_OF("%s/..", directory), &parent) == 0 &&
 	       own.st_dev != parent.st_dev;
 }
 
@@ -157,16 +157,20 @@ is_mount_point(const char *directory)
 static bool
 may_rename(const char *directory)
 {
-	char parent[PATH_MAX];
-
-	snprintf(parent, sizeof(parent), "%.*s", (int)parent_length(directory),
-	    directory);
-	return faccessat(AT_FDCWD, parent, R_OK | W_OK, AT_EACCESS) == 0;
+	return faccessat(AT_FDCWD, PARENT_OF(directory), R_OK | W_OK,
+		   AT_EACCESS) == 0;
 }
 
+/* With is_of_node, also checks that the directory itself can be renamed. */
 static const char *
-find_outside_part(const struct instance *instance, bool is_of_node)
+find_obstacle(const struct instance *instance, bool is_of_node)
 {
+	AS_OWNER_OR(
+	    instance, return _("cannot be read with its owner's rights"));
+	if (is_of_node && is_mount_point(instance->datadir))
+		return _("is a mount point");
+	if (is_of_node && !may_rename(instance->datadir))
+		return _("is in a directory that its owner may not change");
 	if (leads_outside(instance->datadir, "pg_xlog"))
 		return _("has its WAL in another directory");
 	if (has_outer_tablespace(instance, is_of_node))
@@ -174,48 +178,22 @@ find_outside_part(const struct instance *instance, bool is_of_node)
 	return NULL;
 }
 
-static const char *
-find_shared_part(const struct instance *instance)
-{
-	return find_outside_part(instance, false);
-}
-
-static const char *
-find_obstacle(const struct instance *instance)
-{
-	if (is_mount_point(instance->datadir))
-		return _("is a mount point");
-	if (!may_rename(instance->datadir))
-		return _("is in a directory that its owner may not change");
-	return find_outside_part(instance, true);
-}
-
-static bool
-finds_nothing(const struct instance *instance,
-    const char *(*find)(const struct instance *instance), struct why *why)
-{
-	const char *found = _("cannot be read with its owner's rights");
-	struct owner_euid saved_ids;
-
-	if (owner_euid_switch(instance, &saved_ids)) {
-		found = find(instance);
-		owner_euid_restore(&saved_ids);
-	}
-	if (found != NULL)
-		why_set(why, "%.300s %s", instance->datadir, found);
-	return found == NULL;
-}
-
 bool
 kept_directory_can_move(const struct instance *instance, struct why *why)
 {
-	return finds_nothing(instance, find_obstacle, why);
+	const char *found = find_obstacle(instance, true);
+
+	return found == NULL ||
+	       why_fail(why, "%.300s %s", instance->datadir, found);
 }
 
 bool
 kept_directory_is_whole(const struct instance *instance, struct why *why)
 {
-	return finds_nothing(instance, find_shared_part, why);
+	const char *found = find_obstacle(instance, false);
+
+	return found == NULL ||
+	       why_fail(why, "%.300s %s", instance->datadir, found);
 }
 
 /*
@@ -244,110 +222,65 @@ inner_part(const char *directory, const char *target)
  * Returns 0 or -errno.
  */
 static int
-relink_tablespace(const char *directory, int parent_fd, const char *name)
+relink_tablespace(const char *directory, const char *link)
 {
-	char target[PATH_MAX], wanted[2 * PATH_MAX], made[PATH_MAX + 16];
-	ssize_t n = readlinkat(parent_fd, name, target, sizeof(target) - 1);
+	const char *made = PATH_OF("%s/" NEW_LINK, directory);
+	char target[PATH_MAX], wanted[2 * PATH_MAX];
 	const char *inner;
 	struct stat st;
 
-	if (n < 0)
+	if (!file_read_link(link, target))
 		return errno == EINVAL || errno == ENOENT ? 0 : -errno;
-	target[n] = '\0';
 	inner = target[0] == '/' ? inner_part(directory, target) : NULL;
 	if (inner == NULL)
 		return 0;
 	snprintf(wanted, sizeof(wanted), "%s%s", directory, inner);
 	if (strcmp(wanted, target) == 0 || stat(wanted, &st) != 0)
 		return 0;
-	snprintf(made, sizeof(made), "%s/" NEW_LINK, directory);
 	(void)unlink(made);
-	return symlink(wanted, made) == 0 &&
-		       renameat(AT_FDCWD, made, parent_fd, name) == 0 &&
-		       fsync(parent_fd) == 0
+	return symlink(wanted, made) == 0 && file_rename_durably(made, link)
 		   ? 0
 		   : -errno;
 }
 
 static int
-relink_tablespaces(const char *directory)
+relink_all(const struct instance *instance)
 {
-	const struct dirent *entry;
-	char path[PATH_MAX + 16];
-	int error = 0;
-	DIR *links;
+	const char *directory = instance->datadir;
+	int error;
 
-	snprintf(path, sizeof(path), "%s/pg_tblspc", directory);
-	links = opendir(path);
-	if (links == NULL)
-		return errno == ENOENT ? 0 : -errno;
-	while (error == 0 && (entry = readdir(links)) != NULL)
-		error =
-		    relink_tablespace(directory, dirfd(links), entry->d_name);
-	closedir(links);
-	return error;
-}
+	AS_OWNER_OR(instance, return -errno);
+	SCOPED_LISTING link = file_list(OWNER_PATH(instance, "pg_tblspc"));
 
-static int
-relink_all(const char *directory)
-{
-	int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC), error;
-
-	if (fd < 0)
+	if (faccessat(AT_FDCWD, directory, R_OK, AT_EACCESS) != 0)
 		return -errno;
-	error = relink_tablespace(directory, fd, "pg_xlog");
-	close(fd);
-	return error != 0 ? error : relink_tablespaces(directory);
+	error = relink_tablespace(directory, OWNER_PATH(instance, "pg_xlog"));
+	while (error == 0 && file_list_next(&link))
+		error = relink_tablespace(directory,
+		    PATH_OF("%s/pg_tblspc/%s", directory, link.name));
+	return error != 0 || link.error == ENOENT ? error : -link.error;
 }
 
 bool
 kept_directory_relink(const struct instance *instance, struct why *why)
 {
-	struct owner_euid saved_ids;
-	int error = -EPERM;
+	int error = relink_all(instance);
 
-	if (owner_euid_switch(instance, &saved_ids)) {
-		error = relink_all(instance->datadir);
-		owner_euid_restore(&saved_ids);
-	}
-	if (error != 0)
-		why_set(why,
-		    "the tablespaces of %.300s cannot be linked to it: %s",
-		    instance->datadir, strerror(-error));
-	return error == 0;
+	return error == 0 ||
+	       why_fail(why,
+		   "the tablespaces of %.300s cannot be linked to it: %s",
+		   instance->datadir, strerror(-error));
 }
 
 /* Returns 0 or -errno. */
 static int
-rename_in(const char *parent, const char *from, const char *to)
-{
-	int fd = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC), error = 0;
-
-	if (fd < 0)
-		return -errno;
-	if (renameat(fd, from, fd, to) != 0 || fsync(fd) != 0)
-		error = -errno;
-	close(fd);
-	return error;
-}
-
-static int
 move_directory(const struct instance *instance, const char *to)
 {
-	const char *from = instance->datadir;
-	size_t n = parent_length(from);
-	struct owner_euid saved_ids;
-	char parent[PATH_MAX];
-	int error;
-
-	if (n == 0 || !kept_directory_is_beside(from, to))
+	if (parent_length(to) == 0 ||
+	    !kept_directory_is_beside(instance->datadir, to))
 		return -EXDEV;
-	snprintf(parent, sizeof(parent), "%.*s", n > 1 ? (int)n - 1 : 1, from);
-	if (!owner_euid_switch(instance, &saved_ids))
-		return -errno;
-	error = rename_in(parent, from + n, to + n);
-	owner_euid_restore(&saved_ids);
-	return error;
+	AS_OWNER_OR(instance, return -errno);
+	return file_rename_durably(instance->datadir, to) ? 0 : -errno;
 }
 
 /*
@@ -389,9 +322,6 @@ kept_directory_move(
 #define DISABLED "#not in a kept copy# "
 #define ADDED    " # only in a kept copy\n"
 
-#define NAME_LETTERS                                                           \
-	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_."
-
 /* Settings that are commented out in a kept copy. They are not overridden,
  * because their defaults are harmless and not every version knows all of
  * them. The last two would enable extreme RTO, with which a recovery fails when
@@ -401,7 +331,7 @@ static const char *const disabled[] = { "*replconninfo*", "archive_*",
 	"external_pid_file", "*listen_addresses", "local_bind_address",
 	"*_port", "port", "enable_dolphin_proto", "enable_thread_pool",
 	"enable_huge_pages", "enable_alarm", "ssl", "recovery_min_apply_delay",
-	"recovery_parse_workers", "recovery_redo_workers" };
+	"recovery_parse_workers", "recovery_redo_workers", NULL };
 
 static const char *const added[] = { SERVER_NO_ADDRESSES,
 	"local_bind_address = '127.0.0.1'", "max_wal_senders = 0",
@@ -411,39 +341,13 @@ static const char *const added[] = { SERVER_NO_ADDRESSES,
 	"logging_collector = off", "log_destination = 'stderr'",
 	"shared_buffers = 256MB" };
 
-struct copy_output {
-	char *text;
-	size_t n, size; /* n may exceed size */
-};
-
-static void
-put_bytes(struct copy_output *out, const char *text, size_t n)
-{
-	if (out->n + n < out->size) {
-		memcpy(out->text + out->n, text, n);
-		out->text[out->n + n] = '\0';
-	}
-	out->n += n;
-}
-
-static void
-put_text(struct copy_output *out, const char *text)
-{
-	put_bytes(out, text, strlen(text));
-}
-
 static bool
 must_disable(const char *line)
 {
-	char name[64];
-
 	line += strspn(line, " \t");
-	snprintf(
-	    name, sizeof(name), "%.*s", (int)strspn(line, NAME_LETTERS), line);
-	for (size_t i = 0; i < sizeof(disabled) / sizeof(disabled[0]); i++)
-		if (fnmatch(disabled[i], name, FNM_CASEFOLD) == 0)
-			return true;
-	return false;
+	return text_matches_any(
+	    PATH_OF("%.*s", (int)strspn(line, TEXT_ALNUM "_."), line), disabled,
+	    FNM_CASEFOLD);
 }
 
 /*
@@ -451,90 +355,65 @@ must_disable(const char *line)
  * kept_settings_isolate(). If `disables` is set, comments out the settings that
  * disabled[] lists.
  */
-static void
-put_lines(struct copy_output *out, const char *text, bool disables)
+static struct text_buffer
+rewrite_lines(const char *text, bool disables, char *ret_text, size_t size)
 {
-	const size_t nadded = strlen(ADDED), ndisabled = strlen(DISABLED);
+	const size_t nadded = strlen(ADDED);
+	struct text_buffer out = text_buffer_begin(ret_text, size);
 	struct text_line line;
 
 	while (text_next_line(&text, &line)) {
-		if ((size_t)(text - line.at) >= nadded &&
-		    strncmp(text - nadded, ADDED, nadded) == 0)
-			continue;
-		if (strncmp(line.at, DISABLED, ndisabled) == 0) {
-			line.at += ndisabled;
-			line.length -= ndisabled;
-		}
-		if (disables && must_disable(line.at))
-			put_text(out, DISABLED);
-		put_bytes(out, line.at, line.length);
-		put_text(out, "\n");
+		const char *at =
+		    line.at +
+		    (text_starts(line.at, DISABLED) ? strlen(DISABLED) : 0);
+
+		if ((size_t)(text - line.at) < nadded ||
+		    !text_starts(text - nadded, ADDED))
+			text_buffer_add(&out, "%s%.*s\n",
+			    disables && must_disable(at) ? DISABLED : "",
+			    (int)(line.at + line.length - at), at);
 	}
+	return out;
 }
 
 static void
-put_path(struct copy_output *out, const char *name, const char *directory,
+put_path(struct text_buffer *out, const char *name, const char *directory,
     const char *file)
 {
-	put_text(out, name);
-	put_text(out, " = '");
-	for (const char *at = directory; *at != '\0'; at++) {
-		if (*at == '\'' || *at == '\\')
-			put_bytes(out, at, 1);
-		put_bytes(out, at, 1);
-	}
-	put_text(out, file);
-	put_text(out, "'" ADDED);
+	text_buffer_add(out, "%s = '", name);
+	for (const char *at = directory; *at != '\0'; at++)
+		text_buffer_add(
+		    out, "%.*s%c", *at == '\'' || *at == '\\', at, *at);
+	text_buffer_add(out, "%s'" ADDED, file);
 }
 
 bool
 kept_settings_isolate(const char *text, const struct kept_settings *copy,
     char *ret_text, size_t size)
 {
-	struct copy_output out = { .size = size };
-	char port[32];
+	struct text_buffer out = rewrite_lines(text, true, ret_text, size);
 
-	out.text = ret_text;
-	put_lines(&out, text, true);
-	snprintf(port, sizeof(port), "port = %d", KEPT_SETTINGS_PORT);
-	put_text(&out, port);
-	put_text(&out, ADDED);
+	text_buffer_add(&out, "port = %d" ADDED, KEPT_SETTINGS_PORT);
 	put_path(&out, "unix_socket_directory", copy->directory, "");
 	put_path(&out, "hba_file", copy->directory, "/" KEPT_SETTINGS_HBA);
-	for (size_t i = 0; i < sizeof(added) / sizeof(added[0]); i++) {
-		put_text(&out, added[i]);
-		put_text(&out, ADDED);
-	}
-	put_text(&out, KEPT_SETTINGS_WORKERS " = 0" ADDED);
+	for (size_t i = 0; i < sizeof(added) / sizeof(added[0]); i++)
+		text_buffer_add(&out, "%s" ADDED, added[i]);
+	text_buffer_add(&out, KEPT_SETTINGS_WORKERS " = 0" ADDED);
 	if (copy->node_name != NULL)
 		put_path(&out, TABLESPACE_NAME_SETTING, copy->node_name, "");
-	return out.n < size;
+	return out.ok;
 }
 
 bool
 kept_settings_disable(const char *text, char *ret_text, size_t size)
 {
-	struct copy_output out = { .text = ret_text, .size = size };
-
-	ret_text[0] = '\0';
-	put_lines(&out, text, true);
-	return out.n < size;
+	return rewrite_lines(text, true, ret_text, size).ok;
 }
 
 bool
 kept_settings_undo(const char *text, char *ret_text, size_t size)
 {
-	struct copy_output out = { .text = ret_text, .size = size };
-
-	ret_text[0] = '\0';
-	put_lines(&out, text, false);
-	return out.n < size;
-}
-
-static bool
-kept_settings_are_isolated(const char *text)
-{
-	return strstr(text, ADDED) != NULL;
+	return rewrite_lines(text, false, ret_text, size).ok;
 }
 
 #define CONF "postgresql.conf"
@@ -579,16 +458,14 @@ write_conf(const struct instance *instance, struct why *why)
 static const char *
 find_added_name(char ret_name[TABLESPACE_NAME_MAX])
 {
-	static const char prefix[] = "\n" TABLESPACE_NAME_SETTING " = '";
+	const char *at = text;
 
-	for (const char *at = text; (at = strstr(at, prefix)) != NULL;) {
-		size_t n;
+	while ((at = text_after(at, "\n" TABLESPACE_NAME_SETTING " = '")) !=
+	       NULL) {
+		const int n = (int)strcspn(at, "'\n");
 
-		at += strlen(prefix);
-		n = strcspn(at, "'\n");
-		if (strncmp(at + n, "'" ADDED, strlen("'" ADDED)) == 0) {
-			snprintf(
-			    ret_name, TABLESPACE_NAME_MAX, "%.*s", (int)n, at);
+		if (text_starts(at + n, "'" ADDED)) {
+			snprintf(ret_name, TABLESPACE_NAME_MAX, "%.*s", n, at);
 			return ret_name;
 		}
 	}
@@ -636,34 +513,26 @@ kept_copy_isolate(const struct instance *copy, struct why *why)
 	       write_conf(copy, why);
 }
 
-static DIR *
-open_parent(const struct instance *instance, int nparent)
+static struct file_listing
+list_parent(const struct instance *instance)
 {
-	struct owner_euid saved_ids;
-	char path[PATH_MAX];
-	DIR *parent;
-
-	snprintf(path, sizeof(path), "%.*s", nparent, instance->datadir);
-	if (!owner_euid_switch(instance, &saved_ids))
-		return NULL;
-	parent = opendir(path);
-	owner_euid_restore(&saved_ids);
-	return parent;
+	AS_OWNER_OR(instance, return file_list(""));
+	return file_list(PARENT_OF(instance->datadir));
 }
 
 /* Sets copy->datadir to the next kept copy of the instance in its parent. */
 static bool
-next_copy(DIR *parent, const struct instance *instance, struct instance *copy)
+next_copy(struct file_listing *parent, const struct instance *instance,
+    struct instance *copy)
 {
 	const char *own = instance->datadir;
 	const int nparent = (int)parent_length(own);
-	const struct dirent *entry;
 
 	*copy = *instance;
-	while ((entry = readdir(parent)) != NULL)
+	while (file_list_next(parent))
 		if (snprintf(copy->datadir, PATH_MAX, "%.*s%s", nparent, own,
-			entry->d_name) < PATH_MAX &&
-		    entry->d_type != DT_LNK &&
+			parent->name) < PATH_MAX &&
+		    parent->type != DT_LNK &&
 		    kept_directory_is_copy(copy->datadir) &&
 		    kept_directory_origin_length(copy->datadir) ==
 			strlen(own) &&
@@ -678,15 +547,11 @@ bool
 kept_copy_isolate_all(const struct instance *instance, struct why *why)
 {
 	static struct instance copy;
-	DIR *parent =
-	    open_parent(instance, (int)parent_length(instance->datadir));
+	SCOPED_LISTING parent = list_parent(instance);
 	bool ok = true;
 
-	if (parent == NULL)
-		return true;
-	while (next_copy(parent, instance, &copy))
+	while (next_copy(&parent, instance, &copy))
 		ok = kept_copy_isolate(&copy, why) && ok;
-	closedir(parent);
 	return ok;
 }
 
@@ -707,16 +572,12 @@ kept_copy_find_listening(
     const struct instance *instance, char ret_path[PATH_MAX])
 {
 	static struct instance copy;
-	DIR *parent =
-	    open_parent(instance, (int)parent_length(instance->datadir));
+	SCOPED_LISTING parent = list_parent(instance);
 
 	ret_path[0] = '\0';
-	if (parent == NULL)
-		return;
-	while (next_copy(parent, instance, &copy))
+	while (next_copy(&parent, instance, &copy))
 		if (has_addresses(&copy) && process_runs_server(&copy))
 			snprintf(ret_path, PATH_MAX, "%s", copy.datadir);
-	closedir(parent);
 }
 
 bool
@@ -735,22 +596,18 @@ kept_copy_find_damaged(
     const struct instance *instance, char *ret_name, size_t size)
 {
 	static struct instance copy;
-	const size_t nparent = parent_length(instance->datadir);
-	DIR *parent = open_parent(instance, (int)nparent);
+	SCOPED_LISTING parent = list_parent(instance);
 
 	ret_name[0] = '\0';
-	if (parent == NULL)
-		return;
-	while (next_copy(parent, instance, &copy))
+	while (next_copy(&parent, instance, &copy))
 		if (owner_file_exists(&copy, DATA_FILE_DAMAGED))
-			snprintf(ret_name, size, "%s", copy.datadir + nparent);
-	closedir(parent);
+			snprintf(ret_name, size, "%s", parent.name);
 }
 
 bool
 kept_copy_is_isolated(const struct instance *instance)
 {
-	return read_conf(instance, NULL) && kept_settings_are_isolated(text);
+	return read_conf(instance, NULL) && strstr(text, ADDED) != NULL;
 }
 
 bool
@@ -791,11 +648,9 @@ kept_copy_release(const struct instance *instance, struct why *why)
 static bool
 return_file(const struct instance *instance, const char *copy, const char *name)
 {
-	char path[KEPT_DIRECTORY_MAX + CONF_VALUE_MAX + 16];
-	ssize_t n;
+	ssize_t n = owner_file_read(
+	    instance, PATH_OF("%s/%s", copy, name), changed, sizeof(changed));
 
-	snprintf(path, sizeof(path), "%s/%s", copy, name);
-	n = owner_file_read(instance, path, changed, sizeof(changed));
 	return n == -ENOENT || (n >= 0 && owner_file_write(instance, name,
 					      changed, (size_t)n) == 0);
 }

@@ -2,13 +2,13 @@
 #include "gauss/files/mot_files.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -22,11 +22,11 @@ mot_files_conf_moves(const char *text)
 	struct text_line line;
 
 	while (text_next_line(&text, &line)) {
-		const char *at = line.at + strspn(line.at, " \t");
+		const char *at =
+		    text_behind(line.at + strspn(line.at, " \t"), SETTING);
 
-		if (strncmp(at, SETTING, strlen(SETTING)) != 0)
+		if (at == NULL)
 			continue;
-		at += strlen(SETTING);
 		at += strspn(at, " \t");
 		if (*at == '=' &&
 		    strchr("#\r\n", at[strspn(at, "= \t'\"")]) == NULL)
@@ -72,7 +72,7 @@ mot_files_are_supported(const struct instance *instance, struct why *why)
 bool
 mot_files_have_tables(const struct instance *instance)
 {
-	char control[256], map[64];
+	char control[256];
 	struct stat st;
 	uint64_t id;
 
@@ -80,7 +80,8 @@ mot_files_have_tables(const struct instance *instance)
 	    (ssize_t)sizeof(id))
 		return false;
 	memcpy(&id, control, sizeof(id));
-	snprintf(map, sizeof(map), "chkpt_%" PRIu64 "/%" PRIu64 ".map", id, id);
-	return owner_file_stat(instance, map, &st) == 0 &&
+	return owner_file_stat(instance,
+		   PATH_OF("chkpt_%" PRIu64 "/%" PRIu64 ".map", id, id),
+		   &st) == 0 &&
 	       st.st_size > MAP_HEADER_BYTES;
 }

@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/no_data.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <limits.h>
 #include <stdbool.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/types.h>
@@ -23,6 +21,8 @@
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/account.h"
+#include "lib/file.h"
+#include "lib/proc_table.h"
 #include "lib/text.h"
 #include "lib/why.h"
 #include "protocol/files.h"
@@ -131,53 +131,22 @@ decide_no_data_why(
 	}
 }
 
-/*
- * moved_server_find() finds a server that still runs after its data directory
- * was renamed.
- */
-
 #define CMDLINE_MAX 8192
-
-static bool
-has_arg(const char *args, ssize_t n, const char *arg)
-{
-	for (const char *p = args; p < args + n; p += strlen(p) + 1)
-		if (strcmp(p, arg) == 0)
-			return true;
-	return false;
-}
 
 /* Matches "gaussdb -D DATADIR ...", or MogDB's "mogdb". */
 static bool
-was_started_there(const char *proc, const struct last_run *last)
+was_started_there(pid_t pid, const struct last_run *last)
 {
 	char args[CMDLINE_MAX];
-	ssize_t n = small_file_read(proc, "cmdline", args, sizeof(args));
-	const char *name = n <= 0 ? NULL : strrchr(args, '/');
+	ssize_t n = file_read(PROC_PATH(pid, "cmdline"), args, sizeof(args));
 
-	if (n <= 0)
+	if (n <= 0 || !text_has_word("gaussdb mogdb", file_basename(args)))
 		return false;
-	name = name == NULL ? args : name + 1;
-	return (strcmp(name, "gaussdb") == 0 || strcmp(name, "mogdb") == 0) &&
-	       (has_arg(args, n, last->directory) ||
-		   has_arg(args, n, last->datadir));
-}
-
-static bool
-works_elsewhere(
-    const char *proc, const struct last_run *last, char ret_directory[PATH_MAX])
-{
-	char path[64];
-	struct stat st;
-	ssize_t n;
-
-	snprintf(path, sizeof(path), "%s/cwd", proc);
-	n = readlink(path, ret_directory, PATH_MAX - 1);
-	if (n < 0)
-		return false;
-	ret_directory[n] = '\0';
-	return strcmp(ret_directory, last->directory) != 0 &&
-	       stat(path, &st) == 0 && st.st_nlink > 0;
+	for (const char *arg = args; arg < args + n; arg += strlen(arg) + 1)
+		if (strcmp(arg, last->directory) == 0 ||
+		    strcmp(arg, last->datadir) == 0)
+			return true;
+	return false;
 }
 
 /*
@@ -188,27 +157,22 @@ works_elsewhere(
 static pid_t
 moved_server_find(const struct last_run *last, char ret_directory[PATH_MAX])
 {
-	DIR *dir = opendir("/proc");
-	const struct dirent *entry;
-	pid_t found = 0;
-
-	while (dir != NULL && found == 0 && (entry = readdir(dir)) != NULL) {
-		long pid = strtol(entry->d_name, NULL, 10);
-		char proc[32];
+	PROC_EACH (process) {
+		const char *cwd = PROC_PATH(process.number, "cwd");
 		struct stat st;
 
-		snprintf(proc, sizeof(proc), "/proc/%ld", pid);
-		if (pid > 0 && stat(proc, &st) == 0 && st.st_uid == last->uid &&
-		    was_started_there(proc, last) &&
-		    works_elsewhere(proc, last, ret_directory))
-			found = (pid_t)pid;
+		if (proc_belongs_to(process.number, last->uid) &&
+		    was_started_there(process.number, last) &&
+		    file_read_link(cwd, ret_directory) &&
+		    strcmp(ret_directory, last->directory) != 0 &&
+		    stat(cwd, &st) == 0 && st.st_nlink > 0)
+			return process.number;
 	}
-	if (dir != NULL)
-		closedir(dir);
-	return found;
+	return 0;
 }
 
-/* Files that the server or GaussHA creates in a data directory. */
+/* Files that the server or GaussHA creates in a data directory. The server
+ * dumps core when its directory is deleted while it runs. */
 static const char *const own_names[] = { "asp_data", "base",
 	"build_completed.done", "build_completed.start",
 	"build_completed.start.new", "current_logfiles", "current_logfiles.tmp",
@@ -221,35 +185,21 @@ static const char *const own_names[] = { "asp_data", "base",
 	"pg_stat", "pg_stat_tmp", "pg_subtrans", "pg_tblspc", "pg_twophase",
 	"pg_wal", "pg_xlog", "postgresql.conf", "postgresql.conf.bak",
 	"postgresql.conf.lock", "postgresql.conf.new", "postmaster.opts",
-	"postmaster.pid", "rewind_lable", "sql_monitor", "term_file", "undo" };
-
-/* Matches "core", "core.4711" and "core-...": the server dumps core when its
- * directory is deleted while it runs. */
-static bool
-is_core_dump(const char *name)
-{
-	return strncmp(name, "core", 4) == 0 && strchr(".-", name[4]) != NULL;
-}
+	"postmaster.pid", "rewind_lable", "sql_monitor", "term_file", "undo",
+	"core", "core[.-]*", NULL };
 
 bool
 no_data_is_own_name(const char *name)
 {
-	if (is_core_dump(name))
-		return true;
-	for (size_t i = 0; i < sizeof(own_names) / sizeof(own_names[0]); i++)
-		if (strcmp(name, own_names[i]) == 0)
-			return true;
-	return false;
+	return text_matches_any(name, own_names, 0);
 }
 
 static bool
 exists_in(const char *directory, const char *name)
 {
-	char path[PATH_MAX + 64];
 	struct stat st;
 
-	snprintf(path, sizeof(path), "%s/%s", directory, name);
-	return lstat(path, &st) == 0;
+	return lstat(PATH_OF("%s/%s", directory, name), &st) == 0;
 }
 
 /*
@@ -269,33 +219,26 @@ has_data(const char *directory)
 static bool
 scan_entries(const char *directory, struct no_data_facts *facts)
 {
-	const struct dirent *entry;
-	DIR *dir = opendir(directory);
+	SCOPED_LISTING entry = file_list(directory);
 
-	if (dir == NULL)
-		return errno == ENOENT;
+	if (entry.error != 0)
+		return entry.error == ENOENT;
 	facts->has_data = has_data(directory);
-	while (facts->stranger[0] == '\0' && (entry = readdir(dir)) != NULL)
-		if (strcmp(entry->d_name, ".") != 0 &&
-		    strcmp(entry->d_name, "..") != 0 &&
-		    !no_data_is_own_name(entry->d_name))
-			strcpy(facts->stranger, entry->d_name);
-	closedir(dir);
+	while (facts->stranger[0] == '\0' && file_list_next(&entry))
+		if (!no_data_is_own_name(entry.name))
+			strcpy(facts->stranger, entry.name);
 	return true;
 }
 
-/* Splits "/a/b/c" into "/a/b" and "c"; returns false if there is no parent
- * directory. */
+/* Turns "/a/b/c" into "/a/b"; returns false if there is no parent directory. */
 static bool
-go_up(const char *path, char ret_above[PATH_MAX], const char **ret_name)
+go_up(char *path)
 {
-	const char *slash = strrchr(path, '/');
+	char *slash = strrchr(path, '/');
 
 	if (slash == NULL || slash[1] == '\0')
 		return false;
-	snprintf(ret_above, PATH_MAX, "%.*s",
-	    slash == path ? 1 : (int)(slash - path), path);
-	*ret_name = slash + 1;
+	slash[slash == path] = '\0';
 	return true;
 }
 
@@ -316,15 +259,11 @@ resolve_path(const char *path, struct path_walk *ret_walk)
 static bool
 find_disk(const char *directory, struct file_system *ret_now)
 {
-	char path[PATH_MAX], above[PATH_MAX];
-	const char *name;
+	char *path = PATH_OF("%s", directory);
 
-	TEXT_COPY(path, directory);
-	while (!file_system_find(path, ret_now)) {
-		if (errno != ENOENT || !go_up(path, above, &name))
+	while (!file_system_find(path, ret_now))
+		if (errno != ENOENT || !go_up(path))
 			return false;
-		strcpy(path, above);
-	}
 	return true;
 }
 
@@ -342,8 +281,7 @@ observe_disk(const struct last_run *last, struct no_data_facts *facts)
 static void
 observe_directory(const struct last_run *last, struct no_data_facts *facts)
 {
-	char above[PATH_MAX];
-	const char *name;
+	char *above = PATH_OF("%s", last->directory);
 	struct path_walk walk;
 	struct stat st;
 
@@ -353,8 +291,8 @@ observe_directory(const struct last_run *last, struct no_data_facts *facts)
 	facts->exists = stat(last->directory, &st) == 0;
 	if (facts->exists)
 		facts->uid_now = st.st_uid;
-	facts->has_parent = go_up(last->directory, above, &name) &&
-			    stat(above, &st) == 0 && S_ISDIR(st.st_mode);
+	facts->has_parent =
+	    go_up(above) && stat(above, &st) == 0 && S_ISDIR(st.st_mode);
 }
 
 /*
@@ -365,18 +303,17 @@ static void
 observe_files(const struct last_run *last, struct no_data_facts *facts)
 {
 	struct instance owner = { .uid = last->uid, .gid = last->gid };
-	struct owner_euid saved_ids;
 
 	if (!facts->is_remembered) {
 		facts->has_data = has_data(facts->datadir);
 		return;
 	}
-	if (last->uid == 0 || !owner_euid_switch(&owner, &saved_ids))
+	if (last->uid == 0)
 		return;
+	AS_OWNER_OR(&owner, return );
 	/* An unreadable directory may have data. */
 	if (!scan_entries(facts->datadir, facts))
 		facts->has_data = true;
-	owner_euid_restore(&saved_ids);
 }
 
 enum no_data
@@ -440,16 +377,13 @@ bool
 no_data_accept_disk(
     const char *resource, struct last_run *last, struct why *why)
 {
-	int error = 0;
+	int error = find_disk(last->directory, &last->file_system)
+			? -last_run_write(resource, last)
+			: errno;
 
-	if (!find_disk(last->directory, &last->file_system))
-		error = errno;
-	if (error == 0)
-		error = -last_run_write(resource, last);
-	if (error != 0)
-		why_set(why, "the disk of %.300s is not taken: %s",
-		    last->directory, strerror(error));
-	return error == 0;
+	return error == 0 ||
+	       why_fail(why, "the disk of %.300s is not taken: %s",
+		   last->directory, strerror(error));
 }
 
 #define MODE 0700
@@ -462,11 +396,10 @@ no_data_accept_disk(
 static bool
 has_file(const char *directory, const char *name)
 {
-	char path[PATH_MAX + NAME_MAX + 64];
 	struct stat st;
 
-	snprintf(path, sizeof(path), "%s/%s", directory, name);
-	return stat(path, &st) == 0 && st.st_size > 0;
+	return stat(PATH_OF("%s/%s", directory, name), &st) == 0 &&
+	       st.st_size > 0;
 }
 
 /*
@@ -491,13 +424,11 @@ copy_file(
 static int
 link_wal(const struct last_run *last)
 {
-	char path[PATH_MAX + 16];
-
 	if (last->wal[0] == '\0')
 		return 0;
-	snprintf(path, sizeof(path), "%s/pg_xlog", last->directory);
 	if ((mkdir(last->wal, MODE) != 0 && errno != EEXIST) ||
-	    (symlink(last->wal, path) != 0 && errno != EEXIST))
+	    (symlink(last->wal, PATH_OF("%s/pg_xlog", last->directory)) != 0 &&
+		errno != EEXIST))
 		return -errno;
 	return 0;
 }
@@ -510,14 +441,20 @@ link_wal(const struct last_run *last)
  * settings only, and run the server to find the data.
  */
 static int
-write_files(const struct last_run *last, const char *conf, ssize_t nconf,
-    const char *hba, ssize_t nhba)
+fill_directory(const char *resource, const struct instance *owner,
+    const struct last_run *last)
 {
+	static char conf[CONF_FILE_MAX], hba[CONF_FILE_HBA_MAX];
+	ssize_t nconf =
+	    last_run_file(resource, "postgresql.conf", conf, sizeof(conf));
+	ssize_t nhba = last_run_file(resource, "pg_hba.conf", hba, sizeof(hba));
 	char version[sizeof(last->version) + 1];
-	int n = snprintf(version, sizeof(version), "%s\n", last->version);
-	int error = small_file_write(
-	    last->directory, SERVER_BUILD_MARKER, EMPTY, strlen(EMPTY));
+	int n = snprintf(version, sizeof(version), "%s\n", last->version),
+	    error;
 
+	AS_OWNER_OR(owner, return -errno);
+	error = small_file_write(
+	    last->directory, SERVER_BUILD_MARKER, EMPTY, strlen(EMPTY));
 	if (error == 0)
 		error = link_wal(last);
 	if (error == 0)
@@ -529,42 +466,17 @@ write_files(const struct last_run *last, const char *conf, ssize_t nconf,
 	return error;
 }
 
-static int
-fill_directory(const char *resource, const struct instance *owner,
-    const struct last_run *last)
-{
-	static char conf[CONF_FILE_MAX], hba[CONF_FILE_HBA_MAX];
-	ssize_t nconf =
-	    last_run_file(resource, "postgresql.conf", conf, sizeof(conf));
-	ssize_t nhba = last_run_file(resource, "pg_hba.conf", hba, sizeof(hba));
-	struct owner_euid saved_ids;
-	int error;
-
-	if (!owner_euid_switch(owner, &saved_ids))
-		return -errno;
-	error = write_files(last, conf, nconf, hba, nhba);
-	owner_euid_restore(&saved_ids);
-	return error;
-}
-
 bool
 no_data_keep_parts(const char *resource, const struct instance *owner,
     const struct last_run *last, struct why *why)
 {
 	static char conf[CONF_FILE_MAX];
 	struct conf_setting name = { .name = TABLESPACE_NAME_SETTING };
-	struct owner_euid saved_ids;
-	bool is_kept;
 
 	if (last_run_file(resource, "postgresql.conf", conf, sizeof(conf)) > 0)
 		conf_file_parse(conf, &name, 1);
-	if (!owner_euid_switch(owner, &saved_ids))
-		return why_fail(why, "the owner's rights cannot be taken: %s",
-		    strerror(errno));
-	is_kept =
-	    outside_parts_keep(last, name.value, (unsigned)time(NULL), why);
-	owner_euid_restore(&saved_ids);
-	return is_kept;
+	AS_OWNER_OR(owner, return owner_fail(why));
+	return outside_parts_keep(last, name.value, (unsigned)time(NULL), why);
 }
 
 bool
@@ -598,26 +510,6 @@ no_data_make_directory(
 }
 
 static bool
-has_inner_database(const char *directory)
-{
-	char inner[PATH_MAX + NAME_MAX + 2];
-	DIR *entries = opendir(directory);
-	const struct dirent *entry;
-	bool has = false;
-
-	while (!has && entries != NULL && (entry = readdir(entries)) != NULL) {
-		snprintf(
-		    inner, sizeof(inner), "%s/%s", directory, entry->d_name);
-		has = strcmp(entry->d_name, ".") != 0 &&
-		      strcmp(entry->d_name, "..") != 0 &&
-		      has_file(inner, "global/pg_control");
-	}
-	if (entries != NULL)
-		closedir(entries);
-	return has;
-}
-
-static bool
 has_tables(const char *directory)
 {
 	return has_file(directory, "base") || has_file(directory, "global");
@@ -634,16 +526,14 @@ bool
 no_data_has_guest(const struct instance *instance)
 {
 	const char *directory = instance->datadir;
-	struct owner_euid saved_ids;
-	bool has;
 
-	if (!owner_euid_switch(instance, &saved_ids))
-		return true;
-	has =
-	    has_inner_database(directory) ||
-	    (has_file(directory, SERVER_BUILD_MARKER) && has_tables(directory));
-	owner_euid_restore(&saved_ids);
-	return has;
+	AS_OWNER_OR(instance, return true);
+	DIRECTORY_EACH (entry, directory)
+		if (has_file(
+			OWNER_PATH(instance, entry.name), "global/pg_control"))
+			return true;
+	return has_file(directory, SERVER_BUILD_MARKER) &&
+	       has_tables(directory);
 }
 
 bool

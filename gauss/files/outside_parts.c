@@ -2,9 +2,7 @@
 #include "gauss/files/outside_parts.h"
 
 #include <ctype.h>
-#include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <glob.h>
 #include <limits.h>
 #include <stdio.h>
@@ -19,12 +17,11 @@
 #include "gauss/instance.h"
 #include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
+#include "lib/file.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/text.h"
 #include "lib/why.h"
-
-#define SEPARATOR '\t'
 
 /*
  * Reads a link's target if it is an absolute path, otherwise sets "". Relative
@@ -34,14 +31,12 @@
 static void
 read_outward_link(const char *path, char ret_target[PATH_MAX])
 {
-	ssize_t n = readlink(path, ret_target, PATH_MAX - 1);
-
-	ret_target[n > 0 && ret_target[0] == '/' ? n : 0] = '\0';
+	if (file_read_link(path, ret_target) && ret_target[0] != '/')
+		ret_target[0] = '\0';
 }
 
-/* Lists the matches of a pattern below a directory; the caller frees them.
- * Returns false if the directory exists, but cannot be read. */
-static bool
+/* Lists the matches of a pattern below a directory; the caller frees them. */
+static void
 list_below(const char *directory, const char *pattern, glob_t *ret_found)
 {
 	char quoted[2 * PATH_MAX + NAME_MAX];
@@ -55,8 +50,6 @@ list_below(const char *directory, const char *pattern, glob_t *ret_found)
 	}
 	snprintf(quoted + n, sizeof(quoted) - n, "/%s", pattern);
 	(void)glob(quoted, 0, NULL, ret_found);
-	return faccessat(AT_FDCWD, directory, R_OK | X_OK, AT_EACCESS) == 0 ||
-	       errno == ENOENT;
 }
 
 void
@@ -70,34 +63,24 @@ outside_parts_add_tablespace(struct last_run *last, const char *location)
 	    n + strlen(location) + 1 >= sizeof(last->tablespaces))
 		return;
 	if (n > 0)
-		last->tablespaces[n++] = SEPARATOR;
+		last->tablespaces[n++] = '\t';
 	strcpy(last->tablespaces + n, location);
 }
 
 void
 outside_parts_learn(struct last_run *last)
 {
-	char path[PATH_MAX + 16];
+	char path[PATH_MAX];
 	glob_t links;
 
-	snprintf(path, sizeof(path), "%s/pg_xlog", last->directory);
-	read_outward_link(path, last->wal);
+	read_outward_link(PATH_OF("%s/pg_xlog", last->directory), last->wal);
 	last->tablespaces[0] = '\0';
-	(void)list_below(last->directory, "pg_tblspc/[0-9]*", &links);
+	list_below(last->directory, "pg_tblspc/[0-9]*", &links);
 	for (size_t i = 0; i < links.gl_pathc; i++) {
 		read_outward_link(links.gl_pathv[i], path);
 		outside_parts_add_tablespace(last, path);
 	}
 	globfree(&links);
-}
-
-static bool
-has_changed_since(const char *path, const struct timespec *since)
-{
-	struct stat st;
-
-	return stat(path, &st) == 0 &&
-	       !moment_time_is_later(*since, st.st_mtim);
 }
 
 bool
@@ -106,38 +89,40 @@ outside_parts_have_changed(const char *directory, const struct timespec *since)
 	static const char *const patterns[] = { "pg_xlog/", "pg_tblspc/",
 		"pg_tblspc/*/", "pg_tblspc/*/PG_*/", "pg_tblspc/*/PG_*/*/" };
 	bool has_changed = false;
+	struct stat st;
 
 	for (size_t i = 0; i < sizeof(patterns) / sizeof(patterns[0]); i++) {
 		glob_t found;
 
-		(void)list_below(directory, patterns[i], &found);
+		list_below(directory, patterns[i], &found);
 		for (size_t j = 0; j < found.gl_pathc; j++)
 			has_changed |=
-			    has_changed_since(found.gl_pathv[j], since);
+			    stat(found.gl_pathv[j], &st) == 0 &&
+			    !moment_time_is_later(*since, st.st_mtim);
 		globfree(&found);
 	}
 	return has_changed;
 }
 
-/*
- * Checks whether a WAL or tablespace directory has data. The names of WAL files
- * and of the directories of databases begin with a digit.
- */
-static enum content
-content_of(const char *part)
+/* Checks whether a WAL or tablespace directory has data. The names of WAL files
+ * and of the directories of databases begin with a digit. */
+static bool
+has_data(const char *part, bool if_unreadable)
 {
-	glob_t found;
-	bool is_empty =
-	    list_below(part, "[0-9]*", &found) && found.gl_pathc == 0;
+	SCOPED_LISTING entry = file_list(part);
 
-	globfree(&found);
-	return is_empty ? CONTENT_NONE : CONTENT_UNPROVEN;
+	while (file_list_next(&entry))
+		if (isdigit((unsigned char)entry.name[0]))
+			return true;
+	return if_unreadable && entry.error != 0 && entry.error != ENOENT;
 }
 
 static bool
 keep_part(const char *part, unsigned time_s, struct why *why)
 {
-	const struct overwrite_facts facts = { .content = content_of(part),
+	const struct overwrite_facts facts = { .content = has_data(part, true)
+							      ? CONTENT_UNPROVEN
+							      : CONTENT_NONE,
 		.can_keep = true };
 	char real[PATH_MAX], kept[KEPT_DIRECTORY_MAX];
 
@@ -174,7 +159,7 @@ keep_tablespace(const char *location, const char *node_name, unsigned time_s,
 	glob_t found;
 
 	snprintf(pattern, sizeof(pattern), "PG_*_?????????_%s", node_name);
-	(void)list_below(location, pattern, &found);
+	list_below(location, pattern, &found);
 	for (size_t i = 0; is_kept && i < found.gl_pathc; i++)
 		is_kept = keep_part(found.gl_pathv[i], time_s, why);
 	globfree(&found);
@@ -185,116 +170,77 @@ bool
 outside_parts_keep(const struct last_run *last, const char *node_name,
     unsigned time_s, struct why *why)
 {
-	char location[PATH_MAX];
-	size_t n;
+	char *rest = PATH_OF("%s", last->tablespaces);
+	const char *location;
 
-	for (const char *p = last->tablespaces; *p != '\0';
-	     p += n + (p[n] != '\0')) {
-		n = (size_t)(strchrnul(p, SEPARATOR) - p);
-		snprintf(location, sizeof(location), "%.*s", (int)n, p);
-		if (!keep_tablespace(location, node_name, time_s, why))
+	while ((location = strsep(&rest, "\t")) != NULL)
+		if (location[0] != '\0' &&
+		    !keep_tablespace(location, node_name, time_s, why))
 			return false;
-	}
 	return last->wal[0] == '\0' || keep_part(last->wal, time_s, why);
 }
 
 #define LOGS   "pg_log"
 #define PARKED LOGS "/gaussha-links"
 
-/*
- * Moves a link by creating a new one and removing the old one. rename() would
- * fail if pg_log is on another file system. Returns 0 or -errno.
- */
-static int
-move_link(int data_fd, const char *from, const char *to)
+/* Moves a link by creating a new one and removing the old one. rename() would
+ * fail if pg_log is on another file system. */
+static bool
+move_link(const char *from, const char *to)
 {
 	char target[PATH_MAX];
-	ssize_t n = readlinkat(data_fd, from, target, sizeof(target) - 1);
 
-	if (n < 0)
-		return -errno;
-	target[n] = '\0';
-	return symlinkat(target, data_fd, to) == 0 &&
-		       unlinkat(data_fd, from, 0) == 0
-		   ? 0
-		   : -errno;
+	return file_read_link(from, target) && symlink(target, to) == 0 &&
+	       unlink(from) == 0;
 }
 
-static int
-park_link(int data_fd, const char *name, const char *parked)
+static bool
+park_link(const struct instance *instance, const char *link, const char *parked)
 {
 	struct stat st;
 
-	if (no_data_is_own_name(name) ||
-	    fstatat(data_fd, name, &st, AT_SYMLINK_NOFOLLOW) != 0 ||
-	    !S_ISLNK(st.st_mode) || fstatat(data_fd, name, &st, 0) != 0 ||
+	if (no_data_is_own_name(file_basename(link)) || lstat(link, &st) != 0 ||
+	    !S_ISLNK(st.st_mode) || stat(link, &st) != 0 ||
 	    !S_ISDIR(st.st_mode))
-		return 0;
-	(void)mkdirat(data_fd, LOGS, 0700);
-	(void)mkdirat(data_fd, PARKED, 0700);
-	(void)unlinkat(data_fd, parked, 0);
-	return move_link(data_fd, name, parked);
+		return true;
+	(void)mkdir(OWNER_PATH(instance, LOGS), 0700);
+	(void)mkdir(OWNER_PATH(instance, PARKED), 0700);
+	(void)unlink(parked);
+	return move_link(link, parked);
 }
 
-static int
-restore_link(int data_fd, const char *name, const char *parked)
-{
-	return strcmp(name, ".") == 0 || strcmp(name, "..") == 0
-		   ? 0
-		   : move_link(data_fd, parked, name);
-}
-
-/* Calls move for each entry of a subdirectory, also after a failure. */
+/* Continues after a failure. */
 static bool
-move_links(const struct instance *instance, const char *subdirectory,
-    int (*move)(int data_fd, const char *name, const char *parked),
-    struct why *why)
+move_links(const struct instance *instance, bool parks, struct why *why)
 {
-	char path[PATH_MAX + sizeof(PARKED)];
-	const struct dirent *entry;
-	struct owner_euid saved_ids;
-	bool is_done = true;
-	DIR *entries;
-	int data_fd;
+	bool ok = true;
 
-	if (!owner_euid_switch(instance, &saved_ids))
-		return why_fail(why,
-		    "%.300s cannot be read with its owner's rights",
-		    instance->datadir);
-	snprintf(path, sizeof(path), "%s/%s", instance->datadir, subdirectory);
-	data_fd = open(instance->datadir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	entries = opendir(path);
-	while (entries != NULL && (entry = readdir(entries)) != NULL) {
-		int error;
+	AS_OWNER_OR(instance, return owner_fail(why));
+	DIRECTORY_EACH (entry, OWNER_PATH(instance, parks ? "." : PARKED)) {
+		const char *link = OWNER_PATH(instance, entry.name);
+		const char *parked =
+		    PATH_OF("%s/" PARKED "/%s", instance->datadir, entry.name);
 
-		snprintf(path, sizeof(path), PARKED "/%s", entry->d_name);
-		error = move(data_fd, entry->d_name, path);
-		if (error == 0)
-			continue;
-		why_set(why,
-		    "the link %.100s cannot be moved between %.200s and its " PARKED
-		    ": %s",
-		    entry->d_name, instance->datadir, strerror(-error));
-		is_done = false;
+		if (!(parks ? park_link(instance, link, parked)
+			    : move_link(parked, link)))
+			ok = why_fail(why,
+			    "the link %.100s cannot be moved between %.200s and its " PARKED
+			    ": %s",
+			    entry.name, instance->datadir, strerror(errno));
 	}
-	if (entries != NULL)
-		closedir(entries);
-	if (data_fd >= 0)
-		close(data_fd);
-	owner_euid_restore(&saved_ids);
-	return is_done;
+	return ok;
 }
 
 bool
 outside_links_park(const struct instance *instance, struct why *why)
 {
-	return move_links(instance, ".", park_link, why);
+	return move_links(instance, true, why);
 }
 
 bool
 outside_links_return(const struct instance *instance, struct why *why)
 {
-	return move_links(instance, PARKED, restore_link, why);
+	return move_links(instance, false, why);
 }
 
 bool
@@ -306,37 +252,6 @@ outside_parts_is_node_name(const char *text)
 	    isgraph((unsigned char)text[n]) && strchr("/'\\", text[n]) == NULL)
 		n++;
 	return n > 0 && n < TABLESPACE_NAME_MAX && text[n] == '\0';
-}
-
-static DIR *
-open_below(DIR *parent, const char *name)
-{
-	int fd =
-	    openat(dirfd(parent), name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	DIR *directory = fd < 0 ? NULL : fdopendir(fd);
-
-	if (fd >= 0 && directory == NULL)
-		close(fd);
-	return directory;
-}
-
-/*
- * Returns true if the subdirectory `name` of a tablespace has a database's
- * files, which are in a directory named by the database's OID.
- */
-static bool
-has_database(DIR *tablespace, const char *name)
-{
-	DIR *directory = open_below(tablespace, name);
-	const struct dirent *entry;
-	bool is_found = false;
-
-	if (directory == NULL)
-		return false;
-	while (!is_found && (entry = readdir(directory)) != NULL)
-		is_found = isdigit((unsigned char)entry->d_name[0]);
-	closedir(directory);
-	return is_found;
 }
 
 /* Returns NAME of PG_9.2_DATE_NAME, or NULL. */
@@ -354,20 +269,19 @@ name_in(const char *entry)
 /* Sets ret_other if the tablespace has files only under another node name. */
 static void
 inspect_tablespace(
-    DIR *tablespace, const char *name, char ret_other[TABLESPACE_NAME_MAX])
+    const char *location, const char *name, char ret_other[TABLESPACE_NAME_MAX])
 {
 	char other[TABLESPACE_NAME_MAX] = "";
-	const struct dirent *entry;
 
-	while ((entry = readdir(tablespace)) != NULL) {
-		const char *found = name_in(entry->d_name);
+	DIRECTORY_EACH (entry, location) {
+		const char *found = name_in(entry.name);
 
-		if (found == NULL || !has_database(tablespace, entry->d_name))
+		if (found == NULL ||
+		    !has_data(PATH_OF("%s/%s", location, entry.name), false))
 			continue;
 		if (strcmp(found, name) == 0)
 			return;
-		if (strncmp(found, TABLESPACE_PRIVATE,
-			strlen(TABLESPACE_PRIVATE)) != 0)
+		if (!text_starts(found, TABLESPACE_PRIVATE))
 			TEXT_COPY(other, found);
 	}
 	if (other[0] != '\0')
@@ -378,26 +292,14 @@ struct tablespace_name
 outside_parts_find_node_name(const char *datadir, const char *name)
 {
 	struct tablespace_name found = { 0 };
-	const struct dirent *entry;
-	char path[PATH_MAX + 16];
-	DIR *links;
 
-	snprintf(path, sizeof(path), "%s/pg_tblspc", datadir);
-	links = opendir(path);
-	if (links == NULL)
-		return found;
-	while ((entry = readdir(links)) != NULL) {
-		DIR *tablespace;
-
-		if (!isdigit((unsigned char)entry->d_name[0]))
+	DIRECTORY_EACH (link, PATH_OF("%s/pg_tblspc", datadir)) {
+		if (!isdigit((unsigned char)link.name[0]))
 			continue;
 		found.has_tablespaces = true;
-		tablespace = open_below(links, entry->d_name);
-		if (tablespace == NULL)
-			continue;
-		inspect_tablespace(tablespace, name, found.other);
-		closedir(tablespace);
+		inspect_tablespace(
+		    PATH_OF("%s/pg_tblspc/%s", datadir, link.name), name,
+		    found.other);
 	}
-	closedir(links);
 	return found;
 }

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <limits.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -12,13 +11,13 @@
 #include "gauss/markers/last_run.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
-#define LIST          "directories"
-#define LIST_MAX      8192
-#define GRANTED_MAX   (sizeof("/var/log/") + NAME_MAX)
-#define LINE_MAX_SIZE (GRANTED_MAX + 16)
+#define LIST               "directories"
+#define LIST_MAX           8192
+#define LINE_OF(uid, path) PATH_OF("%u %s\n", (unsigned)(uid), path)
 
 /* Returns the length of the beginning "/run/NAME", "/var/run/NAME" or
  * "/var/log/NAME", or 0 for any other path. */
@@ -42,12 +41,6 @@ find_length(const char *path)
 	return 0;
 }
 
-static void
-format_line(uid_t uid, const char *path, char ret_line[LINE_MAX_SIZE])
-{
-	snprintf(ret_line, LINE_MAX_SIZE, "%u %s\n", (unsigned)uid, path);
-}
-
 /* Returns true for a directory directly below /run or /var/log. */
 static bool
 granted_directory_is_possible(const char *path)
@@ -60,22 +53,22 @@ granted_directory_is_possible(const char *path)
 bool
 server_directory_is_granted(const char *list, uid_t uid, const char *path)
 {
-	char line[LINE_MAX_SIZE];
+	const char *line = LINE_OF(uid, path);
 
 	if (!granted_directory_is_possible(path))
 		return false;
-	format_line(uid, path, line);
 	for (const char *at = list; (at = strstr(at, line)) != NULL; at++)
 		if (at == list || at[-1] == '\n')
 			return true;
 	return false;
 }
 
-static void
+static const char *
 read_list(const char *resource, char ret_list[LIST_MAX])
 {
 	if (last_run_file(resource, LIST, ret_list, LIST_MAX) < 0)
 		ret_list[0] = '\0';
+	return ret_list;
 }
 
 /*
@@ -86,38 +79,16 @@ static void
 granted_directory_learn(
     const struct instance *instance, const char *resource, const char *path)
 {
-	char list[LIST_MAX], directory[GRANTED_MAX], line[LINE_MAX_SIZE];
-	size_t length = find_length(path);
+	const char *directory = PATH_OF("%.*s", (int)find_length(path), path);
+	char list[LIST_MAX];
 	struct stat st;
 
-	if (length == 0)
-		return;
-	snprintf(directory, sizeof(directory), "%.*s", (int)length, path);
-	if (lstat(directory, &st) != 0 || !S_ISDIR(st.st_mode) ||
-	    st.st_uid != instance->uid)
-		return;
-	read_list(resource, list);
-	format_line(instance->uid, directory, line);
-	if (server_directory_is_granted(list, instance->uid, directory) ||
-	    !TEXT_APPEND(list, "%s", line))
-		return;
-	(void)last_run_replace_file(resource, LIST, list);
-}
-
-/*
- * Creates a directory that granted_directory_learn() has recorded. Returns 0 or
- * -errno, and -EACCES if the directory was not recorded.
- */
-static int
-granted_directory_restore(
-    const struct instance *instance, const char *resource, const char *path)
-{
-	char list[LIST_MAX];
-
-	read_list(resource, list);
-	if (!server_directory_is_granted(list, instance->uid, path))
-		return -EACCES;
-	return owner_directory_make_as_root(path, instance->uid, instance->gid);
+	if (lstat(directory, &st) == 0 && S_ISDIR(st.st_mode) &&
+	    st.st_uid == instance->uid &&
+	    !server_directory_is_granted(
+		read_list(resource, list), instance->uid, directory) &&
+	    TEXT_APPEND(list, "%s", LINE_OF(instance->uid, directory)))
+		(void)last_run_replace_file(resource, LIST, list);
 }
 
 /* Adds a configured directory to the list. A relative path is relative to the
@@ -127,17 +98,11 @@ add_directory(const struct instance *instance, const char *setting,
     const char *value, struct server_directory *named, unsigned *nnamed)
 {
 	struct server_directory *directory = &named[*nnamed];
-	int n;
 
-	if (value[0] == '\0')
-		return;
 	directory->setting = setting;
-	if (value[0] == '/')
-		n = snprintf(directory->path, PATH_MAX, "%s", value);
-	else
-		n = snprintf(directory->path, PATH_MAX, "%s/%s",
-		    instance->datadir, value);
-	*nnamed += n < PATH_MAX;
+	*nnamed +=
+	    value[0] != '\0' &&
+	    TEXT_COPY(directory->path, OWNER_PATH(instance, value)) < PATH_MAX;
 }
 
 static unsigned
@@ -172,15 +137,12 @@ server_directories_missing(const struct instance *instance,
     struct server_directory ret_missing[SERVER_DIRECTORIES_MAX])
 {
 	unsigned nnamed = find_named(instance, ret_missing), n = 0;
-	struct owner_euid saved_ids;
 	struct stat st;
 
-	if (!owner_euid_switch(instance, &saved_ids))
-		return 0;
+	AS_OWNER_OR(instance, return 0);
 	for (unsigned i = 0; i < nnamed; i++)
 		if (stat(ret_missing[i].path, &st) != 0 && errno == ENOENT)
 			ret_missing[n++] = ret_missing[i];
-	owner_euid_restore(&saved_ids);
 	return n;
 }
 
@@ -236,61 +198,24 @@ server_directories_learn(const struct instance *instance, const char *resource)
 		granted_directory_learn(instance, resource, named[i].path);
 }
 
-/*
- * Creates the missing components of the path as the owner, so that a link in it
- * cannot lead to where the owner has no access. Returns 0 or -errno; *ret_end
- * is the length of the path up to the component that failed.
- */
-static int
-make_as_owner(const struct instance *instance, char *path, size_t *ret_end)
-{
-	struct owner_euid saved_ids;
-	int error = 0;
-	size_t n = 0;
-
-	if (!owner_euid_switch(instance, &saved_ids))
-		return -errno;
-	do {
-		char end;
-
-		n += 1 + strcspn(path + n + 1, "/");
-		end = path[n];
-		path[n] = '\0';
-		if (mkdir(path, S_IRWXU) != 0 && errno != EEXIST)
-			error = -errno;
-		path[n] = end;
-	} while (error == 0 && path[n] != '\0');
-	owner_euid_restore(&saved_ids);
-	*ret_end = n;
-	return error;
-}
-
-/*
- * Creates, as root, the first component of the path that the owner may not
- * create, if granted_directory_learn() has recorded it. make_as_owner() then
- * creates the rest.
- */
-static int
-make_as_root(const struct instance *instance, const char *resource,
-    const char *path, size_t end)
-{
-	char part[PATH_MAX];
-
-	snprintf(part, sizeof(part), "%.*s", (int)end, path);
-	return granted_directory_restore(instance, resource, part);
-}
-
+/* The owner creates the path, so that a link in it cannot lead to where the
+ * owner has no access. Root creates only a component that
+ * granted_directory_learn() has recorded. Returns 0 or -errno. */
 static int
 make_directory(
-    const struct instance *instance, const char *resource, char *path)
+    const struct instance *instance, const char *resource, const char *path)
 {
-	size_t end = 0; /* stays 0 if switching to the owner failed */
-	int error = make_as_owner(instance, path, &end);
+	char list[LIST_MAX], failed[PATH_MAX + 1];
+	int error = owner_directories_make(instance, path, failed);
 
-	if (error != -EACCES || end == 0 || geteuid() != 0)
+	if (error != -EACCES || geteuid() != 0 ||
+	    !server_directory_is_granted(
+		read_list(resource, list), instance->uid, failed))
 		return error;
-	error = make_as_root(instance, resource, path, end);
-	return error == 0 ? make_as_owner(instance, path, &end) : error;
+	error =
+	    owner_directory_make_as_root(failed, instance->uid, instance->gid);
+	return error == 0 ? owner_directories_make(instance, path, failed)
+			  : error;
 }
 
 bool

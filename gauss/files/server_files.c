@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/server_files.h"
 
+#include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <stddef.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -16,6 +16,7 @@
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/sessions/session.h"
+#include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -28,31 +29,15 @@
 static bool
 parse_number(const char *p, int64_t max, int64_t *ret_number)
 {
-	int64_t number = 0;
+	const size_t n = strspn(p, TEXT_DIGITS);
+	const unsigned long long number = strtoull(p, NULL, 10);
 
-	if (*p < '0' || *p > '9')
-		return false;
-	for (; *p >= '0' && *p <= '9'; p++) {
-		if (number > (max - (*p - '0')) / 10)
-			return false;
-		number = number * 10 + (*p - '0');
-	}
-	*ret_number = number;
-	return *p == '\n' || *p == '\0';
+	*ret_number = (int64_t)number;
+	return n > 0 && number <= (uint64_t)max && strchr("\n", p[n]) != NULL;
 }
 
 /* The lines of postmaster.pid. */
 enum { LINE_PID, LINE_DATADIR, LINE_BEGUN, LINE_PORT, LINE_SOCKETS, NLINES };
-
-/* Copies a line into ret_text, or sets "" if the line does not fit. */
-static void
-copy_line(const struct text_line *line, char *ret_text, size_t size)
-{
-	size_t n = line->length < size ? line->length : 0;
-
-	memcpy(ret_text, line->at, n);
-	ret_text[n] = '\0';
-}
 
 bool
 server_pid_file_parse(const char *text, struct pid_file *ret_file)
@@ -67,13 +52,14 @@ server_pid_file_parse(const char *text, struct pid_file *ret_file)
 	if (!parse_number(lines[LINE_PID].at, INT_MAX, &number) || number == 0)
 		return false;
 	file.pid = (pid_t)number;
-	copy_line(&lines[LINE_DATADIR], file.datadir, sizeof(file.datadir));
+	(void)text_copy_part(file.datadir, PATH_MAX, lines[LINE_DATADIR].at,
+	    lines[LINE_DATADIR].length);
 	if (parse_number(lines[LINE_BEGUN].at, INT64_MAX, &number))
 		file.begun_s = number;
 	if (parse_number(lines[LINE_PORT].at, 65535, &number))
 		file.port = (unsigned)number;
-	copy_line(
-	    &lines[LINE_SOCKETS], file.socket_dir, sizeof(file.socket_dir));
+	(void)text_copy_part(file.socket_dir, PATH_MAX, lines[LINE_SOCKETS].at,
+	    lines[LINE_SOCKETS].length);
 	*ret_file = file;
 	return true;
 }
@@ -111,9 +97,7 @@ server_opts_parse_gausshome(const char *text, char *ret_gausshome, size_t size)
 	    strcspn(text, "\"\n") < (size_t)(end - text) ||
 	    (size_t)(end - text) >= size)
 		return false;
-	memcpy(ret_gausshome, text, (size_t)(end - text));
-	ret_gausshome[end - text] = '\0';
-	return true;
+	return text_copy_part(ret_gausshome, size, text, (size_t)(end - text));
 }
 
 bool
@@ -175,59 +159,42 @@ server_opts_has_number(const struct instance *instance)
 	       server_opts_strip_number(text);
 }
 
-/*
- * Removes "-u NUMBER" from the open postmaster.opts. Writes in place, because a
- * rename could replace the file that the server writes at a promotion. The
- * length does not change, so one write suffices.
- */
-static bool
-strip_file(int fd)
-{
-	char text[OPTS_FILE_MAX];
-	ssize_t n = pread(fd, text, sizeof(text) - 1, 0);
-	struct stat st;
-
-	if (n < 0 || fstat(fd, &st) != 0)
-		return false;
-	text[n] = '\0';
-	return !server_opts_strip_number(text) ||
-	       (pwrite(fd, text, (size_t)n, 0) == n &&
-		   futimens(fd,
-		       (struct timespec[]){ st.st_atim, st.st_mtim }) == 0 &&
-		   fsync(fd) == 0);
-}
-
+/* Writes in place, because a rename could replace the file that the server
+ * writes at a promotion. The length does not change, so one write suffices. */
 int
 server_opts_remove_number(const struct instance *instance)
 {
-	char path[PATH_MAX + 16];
-	struct owner_euid saved_ids;
-	int fd, error;
+	char text[OPTS_FILE_MAX];
+	SCOPED_FD fd = -1;
+	struct stat st;
+	ssize_t n;
 
-	if (!owner_euid_switch(instance, &saved_ids))
+	AS_OWNER_OR(instance, return -errno);
+	fd = small_file_open(
+	    OWNER_PATH(instance, "postmaster.opts"), O_RDWR | O_NOFOLLOW);
+	if (fd < 0)
+		return fd;
+	n = pread(fd, text, sizeof(text) - 1, 0);
+	if (n < 0 || fstat(fd, &st) != 0)
 		return -errno;
-	snprintf(path, sizeof(path), "%s/postmaster.opts", instance->datadir);
-	error = fd = small_file_open(path, O_RDWR | O_NOFOLLOW);
-	if (fd >= 0) {
-		errno = EIO; /* a short write does not set errno */
-		error = strip_file(fd) ? 0 : -errno;
-		close(fd);
-	}
-	owner_euid_restore(&saved_ids);
-	return error;
+	text[n] = '\0';
+	errno = EIO; /* a short write does not set errno */
+	if (server_opts_strip_number(text) &&
+	    (pwrite(fd, text, (size_t)n, 0) != n ||
+		futimens(fd, (struct timespec[]){ st.st_atim, st.st_mtim }) !=
+		    0 ||
+		fsync(fd) != 0))
+		return -errno;
+	return 0;
 }
 
 /* Offsets of the members of openGauss's struct GaussState. The server writes it
  * as it is in memory: little endian, because all its platforms are. */
 enum {
 	AT_MODE = 0,
-	AT_CONNECTIONS = 4,
 	AT_STATE = 8,
-	AT_LSN = 16,
-	AT_TERM = 24,
 	AT_BUILD_MODE = 32,
 	AT_PERCENT = 56,
-	AT_REASON = 64,
 };
 
 /* The value at AT_BUILD_MODE for a full build, also from a standby. */
@@ -258,66 +225,38 @@ static const enum db_state states[] = {
 	DB_STATE_COREDUMP,
 };
 
-static const enum detail reasons[] = {
-	DETAIL_NORMAL,
-	DETAIL_WAL_SEGMENT_REMOVED,
-	DETAIL_DISCONNECTED,
-	DETAIL_TIMELINE_NOT_MATCHED,
-	DETAIL_SYSTEM_ID_NOT_MATCHED,
-	DETAIL_VERSION_NOT_MATCHED,
-	DETAIL_MODE_NOT_MATCHED,
-	DETAIL_DCF_LOG_LOSS,
-};
-
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-static uint64_t
-number_at(const unsigned char *bytes, size_t at, size_t width)
+static uint32_t
+number_at(const unsigned char *bytes, size_t at)
 {
-	uint64_t number = 0;
+	uint32_t number;
 
-	for (size_t i = width; i > 0; i--)
-		number = number << 8 | bytes[at + i - 1];
-	return number;
-}
-
-/* Returns the progress of a build, or -1 if the value is not a percentage. */
-static int
-percent_of(const unsigned char *bytes)
-{
-	uint64_t percent = number_at(bytes, AT_PERCENT, 4);
-
-	return percent <= 100 ? (int)percent : -1;
+	memcpy(&number, bytes + at, sizeof(number));
+	return le32toh(number);
 }
 
 bool
 server_state_file_parse(
     const unsigned char *bytes, size_t nbytes, struct state_file *ret_state)
 {
-	uint64_t mode, state, reason, connections;
+	uint32_t mode, state, percent;
+	bool is_building;
 
 	if (nbytes < STATE_FILE_SIZE)
 		return false;
-	mode = number_at(bytes, AT_MODE, 4);
-	state = number_at(bytes, AT_STATE, 4);
-	reason = number_at(bytes, AT_REASON, 4);
-	connections = number_at(bytes, AT_CONNECTIONS, 4);
-	if (mode >= COUNT(roles) || state >= COUNT(states) ||
-	    connections > INT_MAX)
+	mode = number_at(bytes, AT_MODE);
+	state = number_at(bytes, AT_STATE);
+	percent = number_at(bytes, AT_PERCENT);
+	if (mode >= COUNT(roles) || state >= COUNT(states))
 		return false;
-	ret_state->role = roles[mode];
-	ret_state->db_state = states[state];
-	ret_state->detail =
-	    reason < COUNT(reasons) ? reasons[reason] : DETAIL_UNKNOWN;
-	ret_state->connections = (int)connections;
-	ret_state->lsn.bytes = number_at(bytes, AT_LSN, 8);
-	ret_state->term = number_at(bytes, AT_TERM, 8);
-	ret_state->building = ret_state->db_state == DB_STATE_BUILDING;
-	ret_state->is_full_build =
-	    ret_state->building &&
-	    number_at(bytes, AT_BUILD_MODE, 4) == FULL_BUILD;
-	ret_state->percent = ret_state->building ? percent_of(bytes) : -1;
-	ret_state->written = 0;
+	is_building = states[state] == DB_STATE_BUILDING;
+	*ret_state = (struct state_file){ .role = roles[mode],
+		.db_state = states[state],
+		.building = is_building,
+		.is_full_build = is_building &&
+				 number_at(bytes, AT_BUILD_MODE) == FULL_BUILD,
+		.percent = is_building && percent <= 100 ? (int)percent : -1 };
 	return true;
 }
 
@@ -326,18 +265,11 @@ server_state_file_read(
     const struct instance *instance, struct state_file *ret_state)
 {
 	char bytes[4 * STATE_FILE_SIZE];
-	struct state_file state;
-	struct stat st;
 	ssize_t n =
 	    owner_file_read(instance, "gaussdb.state", bytes, sizeof(bytes));
 
-	if (n < 0 || !server_state_file_parse(
-			 (const unsigned char *)bytes, (size_t)n, &state))
-		return false;
-	if (owner_file_stat(instance, "gaussdb.state", &st) == 0)
-		state.written = st.st_mtime;
-	*ret_state = state;
-	return true;
+	return n >= 0 && server_state_file_parse((const unsigned char *)bytes,
+			     (size_t)n, ret_state);
 }
 
 bool
@@ -345,16 +277,12 @@ server_term_file_write(
     const struct instance *instance, uint64_t term, struct why *why)
 {
 	uint32_t value = (uint32_t)term;
-	int error;
 
 	if (value != term)
 		return why_fail(why,
 		    "the term %" PRIu64 " is above what openGauss knows", term);
-	error = owner_file_write(instance, "term_file", &value, sizeof(value));
-	if (error == 0)
-		return true;
-	return why_fail(why, "term_file in %s cannot be written: %s",
-	    instance->datadir, strerror(-error));
+	return owner_file_store(
+	    instance, "term_file", &value, sizeof(value), why);
 }
 
 void
@@ -377,13 +305,10 @@ server_system_identifier(const struct instance *instance)
 {
 	uint64_t identifier = 0;
 	char head[sizeof(identifier) + 1];
-	struct owner_euid saved_ids;
 
-	if (!owner_euid_switch(instance, &saved_ids))
-		return 0;
+	AS_OWNER_OR(instance, return 0);
 	if (small_file_read_head(instance->datadir, "global/pg_control", head,
 		sizeof(head)) == (ssize_t)sizeof(identifier))
 		memcpy(&identifier, head, sizeof(identifier));
-	owner_euid_restore(&saved_ids);
 	return identifier;
 }

@@ -104,19 +104,9 @@ int server_opts_remove_number(const struct instance *instance);
 struct state_file {
 	enum role role;
 	enum db_state db_state;
-	enum detail detail; /* reason for a rebuild, or DETAIL_NORMAL */
-	int connections;
-	struct lsn lsn; /* 0 on a primary, which does not store it */
-	/*
-	 * openGauss's term, a number that grows with each failover; 0 on a
-	 * primary.
-	 */
-	uint64_t term;
 	bool building; /* written by a build, not by a server */
 	bool is_full_build;
 	int percent; /* progress of the build, 0 to 100; -1 if unknown */
-	time_t
-	    written; /* modification time; 0 from server_state_file_parse() */
 };
 
 /* Returns false if the data is too short or has invalid values. */

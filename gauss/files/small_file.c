@@ -3,13 +3,13 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
-#include <poll.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "lib/await.h"
+#include "lib/file.h"
 #include "lib/moment.h"
 
 /*
@@ -26,36 +26,24 @@ small_file_open(const char *path, int flags)
 	int fd;
 
 	while ((fd = open(path, flags | O_NONBLOCK | O_CLOEXEC)) < 0 &&
-	       errno == EWOULDBLOCK) {
-		if (moment_left_ms(until, moment_now()) == 0)
+	       errno == EWOULDBLOCK)
+		if (!await_again(until, LEASE_AGAIN_MS))
 			return -EWOULDBLOCK;
-		(void)poll(NULL, 0, LEASE_AGAIN_MS);
-	}
 	return fd < 0 ? -errno : fd;
 }
 
 static int
 open_regular(const char *directory, const char *name)
 {
-	char path[PATH_MAX], found[32];
+	SCOPED_FD fd =
+	    open(PATH_OF("%s/%s", directory, name), O_PATH | O_CLOEXEC);
 	struct stat st;
-	int path_fd, fd;
 
-	if (snprintf(path, sizeof(path), "%s/%s", directory, name) >=
-	    (int)sizeof(path))
-		return -ENAMETOOLONG;
-	path_fd = open(path, O_PATH | O_CLOEXEC);
-	if (path_fd < 0)
+	if (fd < 0 || fstat(fd, &st) != 0)
 		return -errno;
-	snprintf(found, sizeof(found), "/proc/self/fd/%d", path_fd);
-	if (fstat(path_fd, &st) != 0)
-		fd = -errno;
-	else if (!S_ISREG(st.st_mode))
-		fd = -EINVAL;
-	else
-		fd = small_file_open(found, O_RDONLY);
-	close(path_fd);
-	return fd;
+	if (!S_ISREG(st.st_mode))
+		return -EINVAL;
+	return small_file_open(PATH_OF("/proc/self/fd/%d", fd), O_RDONLY);
 }
 
 /*
@@ -70,74 +58,28 @@ small_file_open_regular(const char *directory, const char *name)
 	return fd == -ESTALE ? open_regular(directory, name) : fd;
 }
 
-static ssize_t
-read_all(int fd, char *buf, size_t size)
-{
-	size_t n = 0;
-
-	while (n < size) {
-		ssize_t got = read(fd, buf + n, size - n);
-
-		if (got < 0 && errno == EINTR)
-			continue;
-		if (got < 0)
-			return -errno;
-		if (got == 0) {
-			buf[n] = '\0';
-			return (ssize_t)n;
-		}
-		n += (size_t)got;
-	}
-	return -EFBIG;
-}
-
 ssize_t
 small_file_read(const char *directory, const char *name, char *buf, size_t size)
 {
-	int fd = small_file_open_regular(directory, name);
-	ssize_t n;
+	SCOPED_FD fd = small_file_open_regular(directory, name);
 
-	if (fd < 0)
-		return fd;
-	n = read_all(fd, buf, size);
-	close(fd);
-	return n;
+	return fd < 0 ? fd : file_read_all(fd, buf, size);
 }
 
 ssize_t
 small_file_read_head(
     const char *directory, const char *name, char *buf, size_t size)
 {
-	int fd = small_file_open_regular(directory, name);
+	SCOPED_FD fd = small_file_open_regular(directory, name);
 	ssize_t n;
 
 	if (fd < 0)
 		return fd;
-	do
-		n = read(fd, buf, size - 1);
-	while (n < 0 && errno == EINTR);
+	n = TEMP_FAILURE_RETRY(read(fd, buf, size - 1));
 	if (n < 0)
-		n = -errno;
-	else
-		buf[n] = '\0';
-	close(fd);
+		return -errno;
+	buf[n] = '\0';
 	return n;
-}
-
-static bool
-write_all(int fd, const char *bytes, size_t size)
-{
-	while (size > 0) {
-		ssize_t n = write(fd, bytes, size);
-
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n < 0)
-			return false;
-		bytes += n;
-		size -= (size_t)n;
-	}
-	return true;
 }
 
 /* Gives the new file the other file's mode and group; the group only if the
@@ -168,7 +110,7 @@ write_new(int dir_fd, const char *name, const void *bytes, size_t size,
 	    O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return -errno;
-	if (!copy_permissions(fd, like) || !write_all(fd, bytes, size) ||
+	if (!copy_permissions(fd, like) || !file_write_all(fd, bytes, size) ||
 	    fsync(fd) != 0)
 		error = -errno;
 	if (close(fd) != 0 && error == 0)
@@ -176,69 +118,45 @@ write_new(int dir_fd, const char *name, const void *bytes, size_t size,
 	return error;
 }
 
-static int
-open_directory(const char *directory)
-{
-	int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-
-	return fd < 0 ? -errno : fd;
-}
-
 void
 small_file_refresh(const char *directory)
 {
-	int fd = open_directory(directory);
+	int fd = file_open_dir(directory);
 
-	if (fd >= 0)
-		close(fd);
-}
-
-static int
-replace_file(const char *directory, const char *name, const void *bytes,
-    size_t size, const struct stat *like)
-{
-	char new_name[NAME_MAX];
-	int dir_fd = open_directory(directory), error;
-
-	if (dir_fd < 0)
-		return dir_fd;
-	if (snprintf(new_name, sizeof(new_name), "%s.new", name) >=
-	    (int)sizeof(new_name))
-		error = -ENAMETOOLONG;
-	else
-		error = write_new(dir_fd, new_name, bytes, size, like);
-	if (error == 0 && (renameat(dir_fd, new_name, dir_fd, name) != 0 ||
-			      fsync(dir_fd) != 0))
-		error = -errno;
-	if (error != 0)
-		(void)unlinkat(dir_fd, new_name, 0);
-	close(dir_fd);
-	return error;
+	file_close(&fd);
 }
 
 int
 small_file_write(
     const char *directory, const char *name, const void *bytes, size_t size)
 {
-	return replace_file(directory, name, bytes, size, NULL);
+	return small_file_write_like(directory, name, bytes, size, NULL);
 }
 
 int
 small_file_write_like(const char *directory, const char *name,
     const void *bytes, size_t size, const struct stat *like)
 {
-	return replace_file(directory, name, bytes, size, like);
+	const char *new_name = PATH_OF("%s.new", name);
+	SCOPED_FD fd = file_open_dir(directory);
+	int error;
+
+	if (fd < 0)
+		return -errno;
+	error = write_new(fd, new_name, bytes, size, like);
+	if (error == 0 &&
+	    (renameat(fd, new_name, fd, name) != 0 || fsync(fd) != 0))
+		error = -errno;
+	if (error != 0)
+		(void)unlinkat(fd, new_name, 0);
+	return error;
 }
 
 int
 small_file_remove(const char *directory, const char *name)
 {
-	int dir_fd = open_directory(directory), error = 0;
+	SCOPED_FD fd = file_open_dir(directory);
 
-	if (dir_fd < 0)
-		return dir_fd;
-	if (unlinkat(dir_fd, name, 0) != 0 || fsync(dir_fd) != 0)
-		error = -errno;
-	close(dir_fd);
-	return error;
+	return fd >= 0 && unlinkat(fd, name, 0) == 0 && fsync(fd) == 0 ? 0
+								       : -errno;
 }

@@ -2,19 +2,16 @@
 #include "gauss/files/tablespaces.h"
 
 #include <ctype.h>
-#include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "gauss/files/kept_copy.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
-#include "lib/text.h"
+#include "lib/file.h"
 #include "lib/tree.h"
 #include "lib/why.h"
 
@@ -25,14 +22,11 @@ describe(
 	struct tablespace *tablespace = ret_tablespace;
 	const size_t own = strlen(datadir);
 	char *location = tablespace->location;
-	ssize_t n;
 
 	if (snprintf(tablespace->link, PATH_MAX, "%s/pg_tblspc/%s", datadir,
 		oid) >= PATH_MAX)
 		return false;
-	n = readlink(tablespace->link, location, PATH_MAX - 1);
-	location[n > 0 ? n : 0] = '\0';
-	if (location[0] != '/')
+	if (!file_read_link(tablespace->link, location) || location[0] != '/')
 		strcpy(location, tablespace->link);
 	tablespace->is_outer =
 	    strncmp(location, datadir, own) != 0 || location[own] != '/';
@@ -45,28 +39,20 @@ tablespaces_each(const struct instance *instance,
 	const struct tablespace *tablespace, void *context, struct why *why),
     void *context, struct why *why)
 {
+	const char *path = OWNER_PATH(instance, "pg_tblspc");
 	struct tablespace tablespace;
-	const struct dirent *entry;
-	char path[PATH_MAX + 16];
-	struct owner_euid saved;
-	DIR *links;
-	bool ok;
 
-	if (!owner_euid_switch(instance, &saved))
-		return why_fail(why, "cannot act as the database's owner: %s",
-		    strerror(errno));
-	snprintf(path, sizeof(path), "%s/pg_tblspc", instance->datadir);
-	links = opendir(path);
-	ok = links != NULL || errno == ENOENT ||
-	     why_fail(why, "%.300s cannot be read: %s", path, strerror(errno));
-	while (ok && links != NULL && (entry = readdir(links)) != NULL)
-		if (isdigit((unsigned char)entry->d_name[0]) &&
-		    describe(instance->datadir, entry->d_name, &tablespace))
-			ok = visit(&tablespace, context, why);
-	if (links != NULL)
-		closedir(links);
-	owner_euid_restore(&saved);
-	return ok;
+	AS_OWNER_OR(instance, return owner_fail(why));
+	SCOPED_LISTING link = file_list(path);
+
+	while (file_list_next(&link))
+		if (isdigit((unsigned char)link.name[0]) &&
+		    describe(instance->datadir, link.name, &tablespace) &&
+		    !visit(&tablespace, context, why))
+			return false;
+	return link.error == 0 || link.error == ENOENT ||
+	       why_fail(why, "%.300s cannot be read: %s", path,
+		   strerror(link.error));
 }
 
 /* Returns NAME of PG_9.2_DATE_NAME, "" if the entry ends after the date, or
@@ -92,22 +78,17 @@ static unsigned
 count_files(
     const char *location, const char *node_name, char ret_path[PATH_MAX])
 {
-	DIR *entries = opendir(location);
-	const struct dirent *entry;
 	unsigned n = 0;
 
-	if (entries == NULL)
-		return 0;
-	while ((entry = readdir(entries)) != NULL) {
-		const char *name = name_in(entry->d_name);
+	DIRECTORY_EACH (entry, location) {
+		const char *name = name_in(entry.name);
 
 		n += name != NULL &&
 		     (node_name == NULL ? name[0] != '\0'
 					: strcmp(name, node_name) == 0) &&
 		     snprintf(ret_path, PATH_MAX, "%s/%s", location,
-			 entry->d_name) < PATH_MAX;
+			 entry.name) < PATH_MAX;
 	}
-	closedir(entries);
 	return n;
 }
 
@@ -156,8 +137,7 @@ tablespaces_private_name(
     const char *directory, char ret_name[TABLESPACE_NAME_MAX])
 {
 	const size_t most = TABLESPACE_NAME_MAX - sizeof(TABLESPACE_PRIVATE);
-	const char *slash = strrchr(directory, '/');
-	const char *last = slash != NULL ? slash + 1 : directory;
+	const char *last = file_basename(directory);
 
 	if (strlen(last) > most)
 		last += strlen(last) - most;
@@ -172,31 +152,21 @@ tablespaces_private_name(
 static bool
 rename_durably(const char *from, const char *to, struct why *why)
 {
-	char parent[PATH_MAX];
-	bool ok;
-	int fd;
-
-	snprintf(
-	    parent, sizeof(parent), "%.*s/", (int)(strrchr(to, '/') - to), to);
-	fd = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	ok = (fd >= 0 && rename(from, to) == 0 && fsync(fd) == 0) ||
-	     why_fail(why, "%.200s cannot be renamed to %.200s: %s", from, to,
-		 strerror(errno));
-	if (fd >= 0)
-		close(fd);
-	return ok;
+	return file_rename_durably(from, to) ||
+	       why_fail(why, "%.200s cannot be renamed to %.200s: %s", from, to,
+		   strerror(errno));
 }
 
 bool
 tablespace_move_files(
     const char *path, const char *location, const char *name, struct why *why)
 {
-	const char *entry = strrchr(path, '/') + 1;
-	char to[PATH_MAX + NAME_MAX + TABLESPACE_NAME_MAX];
+	const char *entry = file_basename(path);
 
-	snprintf(to, sizeof(to), "%s/%.*s%s", location,
-	    (int)(name_in(entry) - entry), entry, name);
-	return rename_durably(path, to, why);
+	return rename_durably(path,
+	    PATH_OF("%s/%.*s%s", location, (int)(name_in(entry) - entry), entry,
+		name),
+	    why);
 }
 
 bool
@@ -210,27 +180,21 @@ tablespace_set_aside(const char *path, struct why *why)
 
 struct tablespace_names {
 	const char *from, *to;
-	bool is_found;
 };
-
-static bool
-note_name(const struct tablespace *tablespace, void *context, struct why *why)
-{
-	struct tablespace_names *names = context;
-	char path[PATH_MAX];
-
-	(void)why;
-	names->is_found |= tablespace_find_files(tablespace, names->from, path);
-	return true;
-}
 
 bool
 tablespaces_have_name(const struct instance *instance, const char *name)
 {
-	struct tablespace_names names = { .from = name };
+	char path[PATH_MAX];
 
-	(void)tablespaces_each(instance, note_name, &names, NULL);
-	return names.is_found;
+	AS_OWNER_OR(instance, return false);
+	DIRECTORY_EACH (link, OWNER_PATH(instance, "pg_tblspc"))
+		if (isdigit((unsigned char)link.name[0]) && name[0] != '\0' &&
+		    count_files(PATH_OF("%s/pg_tblspc/%s", instance->datadir,
+				    link.name),
+			name, path) > 0)
+			return true;
+	return false;
 }
 
 static bool

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "lib/file.h"
+
 /* Maximum number of links and ".." in a walk. */
 #define JUMPS_MAX 64
 
@@ -15,11 +17,8 @@
 void
 path_walk_close(struct path_walk *walk)
 {
-	if (walk->fd >= 0)
-		close(walk->fd);
-	if (walk->parent >= 0)
-		close(walk->parent);
-	walk->fd = walk->parent = -1;
+	file_close(&walk->fd);
+	file_close(&walk->parent);
 }
 
 /*
@@ -37,9 +36,7 @@ open_name(struct path_walk *walk, const char *name)
 	if (walk->fd >= 0 && fstat(walk->fd, &walk->st) == 0)
 		return;
 	walk->error = errno;
-	if (walk->fd >= 0)
-		close(walk->fd);
-	walk->fd = -1;
+	file_close(&walk->fd);
 }
 
 static bool
@@ -54,8 +51,7 @@ descend(struct path_walk *walk, const char *name)
 	if (walk->st.st_uid != 0 ||
 	    (walk->st.st_mode & (S_IWGRP | S_IWOTH)) != 0)
 		walk->is_roots = false;
-	if (walk->parent >= 0)
-		close(walk->parent);
+	file_close(&walk->parent);
 	walk->parent = walk->fd;
 	walk->fd = -1;
 	open_name(walk, name);

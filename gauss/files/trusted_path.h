@@ -53,6 +53,8 @@ void path_walk_open(const char *path, struct path_walk *ret_walk);
 /* Closes the descriptors; the other members remain valid. */
 void path_walk_close(struct path_walk *walk);
 
+#define SCOPED_WALK __attribute__((cleanup(path_walk_close))) struct path_walk
+
 /* Finds the file to which the path leads: its path without links, and its
  * owner. Both are of the same file, also if somebody exchanges links meanwhile.
  * Returns false and sets errno on failure. */

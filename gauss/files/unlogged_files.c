@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/files/unlogged_files.h"
 
-#include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +11,8 @@
 #include "gauss/files/tablespaces.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "lib/file.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "protocol/files.h"
 
@@ -20,9 +20,7 @@
 #define SAVED  "gaussha.saved."
 #define HIDDEN "gaussha.hidden."
 
-#define DIGITS         "0123456789"
 #define FIRST_USER_OID 16384
-#define LONG_NAME_MAX  (NAME_MAX + sizeof(HIDDEN))
 
 /* A pass over the files of all databases. */
 struct file_pass {
@@ -37,50 +35,41 @@ struct file_pass {
 	struct moment deadline; /* of unlogged_files_are_empty() */
 };
 
+/* Returns false and sets *why if the pass cannot do without this directory. */
 static bool
-is_unreadable(const struct file_pass *pass, const char *path, struct why *why)
+accepts(
+    const struct file_pass *pass, const char *path, int error, struct why *why)
 {
-	why_set(why, "%.300s cannot be read: %s", path, strerror(errno));
-	return !pass->is_lenient;
+	return error == 0 || pass->is_lenient ||
+	       why_fail(
+		   why, "%.300s cannot be read: %s", path, strerror(error));
 }
 
 static bool
 pass_database(struct file_pass *pass, const char *path, struct why *why)
 {
-	DIR *files = opendir(path);
-	const struct dirent *entry;
+	SCOPED_LISTING file = file_list(path);
 	bool ok = true;
 
-	if (files == NULL)
-		return errno == ENOENT || !is_unreadable(pass, path, why);
 	pass->has_changed = false;
-	while (ok && (entry = readdir(files)) != NULL)
-		ok = pass->visit(pass, dirfd(files), entry->d_name);
-	if (!ok || (pass->has_changed && fsync(dirfd(files)) != 0))
-		ok = why_fail(
+	while (ok && file_list_next(&file))
+		ok = pass->visit(pass, file.fd, file.name);
+	if (!ok || (pass->has_changed && fsync(file.fd) != 0))
+		return why_fail(
 		    why, "%.300s cannot be changed: %s", path, strerror(errno));
-	closedir(files);
-	return ok;
+	return file.error == ENOENT || accepts(pass, path, file.error, why);
 }
 
 static bool
 pass_databases(struct file_pass *pass, const char *top, struct why *why)
 {
-	DIR *databases = opendir(top);
-	const struct dirent *entry;
-	char path[PATH_MAX + NAME_MAX + 16];
-	bool ok = true;
+	SCOPED_LISTING database = file_list(top);
 
-	if (databases == NULL)
-		return !is_unreadable(pass, top, why);
-	while (ok && (entry = readdir(databases)) != NULL) {
-		if (entry->d_name[strspn(entry->d_name, DIGITS)] != '\0')
-			continue;
-		snprintf(path, sizeof(path), "%s/%s", top, entry->d_name);
-		ok = pass_database(pass, path, why);
-	}
-	closedir(databases);
-	return ok;
+	while (file_list_next_number(&database))
+		if (!pass_database(
+			pass, PATH_OF("%s/%s", top, database.name), why))
+			return false;
+	return accepts(pass, top, database.error, why);
 }
 
 static bool
@@ -100,19 +89,14 @@ pass_tablespace(
 static bool
 run_pass(struct file_pass *pass, struct why *why)
 {
-	char base[PATH_MAX + 8];
-	struct owner_euid saved;
 	struct why problem;
-	bool ok;
 
-	if (!owner_euid_switch(pass->instance, &saved))
-		return why_fail(why, "cannot act as the database's owner: %s",
-		    strerror(errno));
-	snprintf(base, sizeof(base), "%s/base", pass->instance->datadir);
-	ok = pass_databases(pass, base, &problem) &&
-	     tablespaces_each(pass->instance, pass_tablespace, pass, &problem);
-	owner_euid_restore(&saved);
-	return ok || why_fail(why, "%s", problem.text);
+	AS_OWNER_OR(pass->instance, return owner_fail(why));
+	return (pass_databases(
+		    pass, OWNER_PATH(pass->instance, "base"), &problem) &&
+		   tablespaces_each(
+		       pass->instance, pass_tablespace, pass, &problem)) ||
+	       why_fail(why, "%s", problem.text);
 }
 
 static bool
@@ -125,19 +109,10 @@ change_files(const struct instance *instance,
 	return run_pass(&pass, why);
 }
 
-/* Returns the name without this prefix, or NULL if it has another one. */
-static const char *
-behind(const char *prefix, const char *name)
-{
-	size_t n = strlen(prefix);
-
-	return strncmp(name, prefix, n) == 0 ? name + n : NULL;
-}
-
 static bool
 is_init_fork(const char *name)
 {
-	size_t n = strspn(name, DIGITS);
+	size_t n = strspn(name, TEXT_DIGITS);
 
 	return n > 0 && strcmp(name + n, "_init") == 0;
 }
@@ -154,24 +129,22 @@ note_relation(struct file_pass *pass, int directory, const char *name)
 static bool
 save_file(struct file_pass *pass, int directory, const char *name)
 {
-	const int n = (int)strspn(name, DIGITS);
-	char other[LONG_NAME_MAX];
+	const int n = (int)strspn(name, TEXT_DIGITS);
 	struct stat st;
 
 	if (n == 0 || is_init_fork(name))
 		return true;
-	snprintf(other, sizeof(other), "%.*s_init", n, name);
-	if (fstatat(directory, other, &st, 0) != 0)
+	if (fstatat(directory, PATH_OF("%.*s_init", n, name), &st, 0) != 0)
 		return errno == ENOENT;
-	snprintf(other, sizeof(other), SAVED "%s", name);
 	pass->has_changed = true;
-	return linkat(directory, name, directory, other, 0) == 0;
+	return linkat(directory, name, directory, PATH_OF(SAVED "%s", name),
+		   0) == 0;
 }
 
 static bool
 delete_saved(struct file_pass *pass, int directory, const char *name)
 {
-	if (behind(SAVED, name) == NULL)
+	if (text_behind(name, SAVED) == NULL)
 		return true;
 	pass->has_changed = true;
 	return unlinkat(directory, name, 0) == 0;
@@ -182,7 +155,7 @@ delete_saved(struct file_pass *pass, int directory, const char *name)
 static bool
 put_back(struct file_pass *pass, int directory, const char *name)
 {
-	const char *original = behind(SAVED, name);
+	const char *original = text_behind(name, SAVED);
 
 	if (original == NULL)
 		return true;
@@ -194,7 +167,7 @@ put_back(struct file_pass *pass, int directory, const char *name)
 static bool
 take_away(struct file_pass *pass, int directory, const char *name)
 {
-	const char *original = behind(SAVED, name);
+	const char *original = text_behind(name, SAVED);
 	struct stat saved, present;
 
 	if (original == NULL || fstatat(directory, name, &saved, 0) != 0 ||
@@ -208,19 +181,17 @@ take_away(struct file_pass *pass, int directory, const char *name)
 static bool
 hide_init_fork(struct file_pass *pass, int directory, const char *name)
 {
-	char hidden[LONG_NAME_MAX];
-
 	if (!is_init_fork(name))
 		return true;
-	snprintf(hidden, sizeof(hidden), HIDDEN "%s", name);
 	pass->has_changed = true;
-	return renameat(directory, name, directory, hidden) == 0;
+	return renameat(
+		   directory, name, directory, PATH_OF(HIDDEN "%s", name)) == 0;
 }
 
 static bool
 show_init_fork(struct file_pass *pass, int directory, const char *name)
 {
-	const char *original = behind(HIDDEN, name);
+	const char *original = text_behind(name, HIDDEN);
 
 	if (original == NULL)
 		return true;
@@ -258,7 +229,7 @@ is_without_rows(struct file_pass *pass, int directory, const char *name)
 	if (!is_init_fork(name) || strtoul(name, NULL, 10) < FIRST_USER_OID)
 		return true;
 	snprintf(main_fork, sizeof(main_fork), "%.*s",
-	    (int)strspn(name, DIGITS), name);
+	    (int)strspn(name, TEXT_DIGITS), name);
 	return fstatat(directory, name, &empty, 0) == 0 &&
 	       fstatat(directory, main_fork, &present, 0) == 0 &&
 	       present.st_size <= empty.st_size;

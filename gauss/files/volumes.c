@@ -3,18 +3,18 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
-#include <unistd.h>
 
 #include "gauss/defect.h"
 #include "gauss/files/file_system.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_process.h"
+#include "lib/file.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /*
@@ -36,19 +36,16 @@ describe_volume(const char *datadir, const char *parent, const char *name,
     struct volume *ret_volume)
 {
 	char target[PATH_MAX];
-	ssize_t n;
 
 	snprintf(
 	    ret_volume->name, sizeof(ret_volume->name), "%s%s", parent, name);
 	if (snprintf(ret_volume->path, PATH_MAX, "%s/%s%s", datadir, parent,
 		name) >= PATH_MAX)
 		return false;
-	n = readlink(ret_volume->path, target, sizeof(target) - 1);
-	ret_volume->is_link = n > 0;
+	ret_volume->is_link = file_read_link(ret_volume->path, target);
 	ret_volume->is_tablespace = strcmp(parent, "pg_tblspc/") == 0;
-	if (n <= 0)
+	if (!ret_volume->is_link)
 		return errno == EINVAL;
-	target[n] = '\0';
 	if (target[0] != '/')
 		return snprintf(ret_volume->path, PATH_MAX, "%s/%s%s", datadir,
 			   parent, target) < PATH_MAX;
@@ -56,36 +53,21 @@ describe_volume(const char *datadir, const char *parent, const char *name,
 	return true;
 }
 
-/*
- * Returns true for an entry of the directory "base" or "pg_tblspc" that the
- * server uses: one that is named by an OID, or pgsql_tmp.
- */
-static bool
-is_used(const char *name)
-{
-	return name[strspn(name, "0123456789")] == '\0' ||
-	       strcmp(name, "pgsql_tmp") == 0;
-}
-
+/* Visits the links in "base" or "pg_tblspc" that the server uses: those that
+ * are named by an OID, and pgsql_tmp. */
 static void
 each_link(const char *datadir, const char *parent,
     void (*visit)(const struct volume *volume, void *context), void *context)
 {
-	const struct dirent *entry;
 	struct volume volume;
-	char path[PATH_MAX + 16];
-	DIR *directory;
 
-	snprintf(path, sizeof(path), "%s/%s", datadir, parent);
-	directory = opendir(path);
-	if (directory == NULL)
-		return;
-	while ((entry = readdir(directory)) != NULL)
-		if (entry->d_type != DT_DIR && is_used(entry->d_name) &&
-		    describe_volume(datadir, parent, entry->d_name, &volume) &&
+	DIRECTORY_EACH (entry, PATH_OF("%s/%s", datadir, parent))
+		if (entry.type != DT_DIR &&
+		    (entry.number >= 0 ||
+			strcmp(entry.name, "pgsql_tmp") == 0) &&
+		    describe_volume(datadir, parent, entry.name, &volume) &&
 		    volume.is_link)
 			visit(&volume, context);
-	closedir(directory);
 }
 
 void
@@ -119,20 +101,19 @@ volumes_find_unmounted(const char *datadir, const char *fstab, const char *path,
 static const char *
 find_absence(const struct volume *volume)
 {
-	DIR *directory = opendir(volume->path);
-	bool has_data = !volume->is_tablespace;
-	const struct dirent *entry;
+	SCOPED_LISTING entry = file_list(volume->path);
 
-	if (directory == NULL && errno == EACCES)
+	if (entry.error == EACCES)
 		return _("is closed to the database's user");
-	if (directory == NULL)
-		return errno == ENOENT || errno == ENOTDIR ? _("is missing")
-							   : NULL;
-	while (!has_data && (entry = readdir(directory)) != NULL)
-		has_data = fnmatch("PG_*", entry->d_name, 0) == 0 &&
-			   strstr(entry->d_name, ".before-") == NULL;
-	closedir(directory);
-	return has_data ? NULL : _("has no data");
+	if (entry.error == ENOENT || entry.error == ENOTDIR)
+		return _("is missing");
+	if (entry.error != 0 || !volume->is_tablespace)
+		return NULL;
+	while (file_list_next(&entry))
+		if (text_starts(entry.name, "PG_") &&
+		    strstr(entry.name, ".before-") == NULL)
+			return NULL;
+	return _("has no data");
 }
 
 struct volume_search {

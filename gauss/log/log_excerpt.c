@@ -5,7 +5,6 @@
 #include <iconv.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 #include <time.h>
 
 #include "gauss/log/log_line.h"
@@ -107,7 +106,7 @@ is_about_statement(struct log_reader ahead)
 		if (!log_line_next(&ahead, &line))
 			return false;
 	return line.level == LOG_LEVEL_STATEMENT &&
-	       strncmp(line.message, COPY_COMMAND, strlen(COPY_COMMAND)) != 0;
+	       !text_starts(line.message, COPY_COMMAND);
 }
 
 const char *
@@ -166,16 +165,6 @@ static const char *const secret_words[] = { "passw", "pwd", "secret", "token",
 /* These words follow "password" in messages that contain no password. */
 #define AFTER_PASSWORD "authentication for is was supplied"
 
-static bool
-is_name(const char *at, size_t n)
-{
-	for (size_t i = 0; i < n; i++)
-		if (!isalnum((unsigned char)at[i]) &&
-		    strchr("_./:-", at[i]) == NULL)
-			return false;
-	return true;
-}
-
 /* Appends a quotation, masked unless it is a path or a name that the server has
  * put in double quotes. Text after a colon or "near" is a value, not a name.
  * Returns the length of the quotation. */
@@ -187,7 +176,8 @@ mask_quotation(const char *message, const char *at, char *line, size_t size)
 	size_t before = (size_t)(at - message);
 	bool is_value = (before >= 2 && strncmp(at - 2, ": ", 2) == 0) ||
 			(before >= 5 && strncmp(at - 5, "near ", 5) == 0);
-	bool is_kept = close != NULL && is_name(at + 1, n) &&
+	bool is_kept = close != NULL &&
+		       strspn(at + 1, TEXT_ALNUM "_./:-") >= n &&
 		       (at[1] == '/' || (*at == '"' && !is_value));
 
 	(void)text_append(line, size, "%c%.*s%c", *at,

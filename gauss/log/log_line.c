@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "gauss/sessions/server_text.h"
+#include "lib/text.h"
 
 /*
  * The longest prefix of a log line. The names of user, database and application
@@ -47,26 +48,11 @@ static const struct {
 /* These identify a message about a client's session even if log_line_prefix has
  * no client fields: the beginnings of SQLSTATEs, and of messages that quote the
  * client's names. */
-static const char *const session_codes[] = { "57P0", "08", "28", "3D" };
+static const char *const session_codes[] = { "57P0", "08", "28", "3D", NULL };
 static const char *const session_messages[] = { "database \"", "role \"",
 	"no pg_hba.conf entry", "pg_hba.conf rejects", "Forbid remote",
 	"password authentication", "permission denied for database",
-	"invalid command-line argument" };
-
-static bool
-starts_with(const char *text, const char *start)
-{
-	return strncmp(text, start, strlen(start)) == 0;
-}
-
-static bool
-starts_with_any(const char *text, const char *const *starts, size_t n)
-{
-	for (size_t i = 0; i < n; i++)
-		if (starts_with(text, starts[i]))
-			return true;
-	return false;
-}
+	"invalid command-line argument", NULL };
 
 /* Converts a line's timestamp to seconds, or returns 0. Only differences are
  * used, so every month is given 31 days: across a month's end a line may seem
@@ -159,10 +145,10 @@ module_length(const char *at, const char *unused)
 
 	(void)unused;
 	n += strspn(at + n, DIGITS);
-	if (!starts_with(at + n, n > 0 && at[n - 1] == ' ' ? "[" : " ["))
+	if (!text_starts(at + n, n > 0 && at[n - 1] == ' ' ? "[" : " ["))
 		return -1;
 	n += 1 + strcspn(at + n + 1, "] ");
-	return starts_with(at + n, "] ") ? (long)n + 2 : -1;
+	return text_starts(at + n, "] ") ? (long)n + 2 : -1;
 }
 
 static void
@@ -200,7 +186,7 @@ match_client_field(
 
 	for (size_t i = match->n + 1; i-- > 0;) {
 		if (match->ends[i] != 0 && i + n <= match->n &&
-		    starts_with(match->text + i, unset))
+		    text_starts(match->text + i, unset))
 			match->ends[i + n] |= match->ends[i];
 		if (!may_be_empty)
 			match->ends[i] &= END_POSSIBLE;
@@ -259,7 +245,7 @@ is_label(const char *text, const char *at)
 	size_t n = (unsigned char)*at >= 0x80 ? strcspn(at, ": ")
 					      : strspn(at, CAPITALS DIGITS);
 
-	return n > 0 && n <= LABEL_MAX && starts_with(at + n, LABEL_END) &&
+	return n > 0 && n <= LABEL_MAX && text_starts(at + n, LABEL_END) &&
 	       (at == text || (!isupper((unsigned char)at[-1]) &&
 				  (unsigned char)at[-1] < 0x80));
 }
@@ -303,8 +289,8 @@ has_session_code(const struct log_line *line)
 	     at += strcspn(at, " ") + 1)
 		if (server_text_is_sqlstate(at) &&
 		    strchr(" :", at[5]) != NULL &&
-		    starts_with_any(at, session_codes, COUNT(session_codes)) &&
-		    (at[0] != '2' || starts_with(at, "28000") || at[2] == 'P'))
+		    text_starts_any(at, session_codes) &&
+		    (at[0] != '2' || text_starts(at, "28000") || at[2] == 'P'))
 			return true;
 	return false;
 }
@@ -323,15 +309,14 @@ log_line_parse(const struct log_reader *reader, const char *text)
 			is_raw ? LOG_LEVEL_RAW : LOG_LEVEL_DETAIL, true,
 			line.time_s };
 	}
-	while (i < COUNT(labels) && !starts_with(line.label, labels[i].start))
+	while (i < COUNT(labels) && !text_starts(line.label, labels[i].start))
 		i++;
 	line.level = i < COUNT(labels) ? labels[i].level : LOG_LEVEL_DETAIL;
 	line.message = strstr(line.label, LABEL_END) + strlen(LABEL_END);
 	if (server_text_is_sqlstate(line.message) && line.message[5] == ':')
 		line.message += 6 + strspn(line.message + 6, " ");
 	line.is_of_session |= has_session_code(&line) ||
-			      starts_with_any(line.message, session_messages,
-				  COUNT(session_messages));
+			      text_starts_any(line.message, session_messages);
 	return line;
 }
 

@@ -1,21 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/log/server_log.h"
 
-#include <dirent.h>
-#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "gauss/instance.h"
 #include "gauss/log/log_line.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/file.h"
 #include "lib/moment.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /*
@@ -33,16 +32,7 @@
  * Seconds added to the period that is searched, because the log's timestamps
  * are rounded down.
  */
-#define MARGIN_S     2
-#define LOG_PATH_MAX (PATH_MAX + CONF_VALUE_MAX + 2)
-
-struct tail {
-	char directory[LOG_PATH_MAX], name[NAME_MAX + 1];
-	char *text;
-	size_t size;
-	bool is_cut; /* the file is longer than `text` */
-	time_t written;
-};
+#define MARGIN_S 2
 
 /* Messages to a single client, which do not mean that the server exits. */
 static const char *const irrelevant[] = {
@@ -51,25 +41,17 @@ static const char *const irrelevant[] = {
 	"terminating ",
 	"could not receive data from",
 	"the connection to ",
+	NULL,
 };
-
-static bool
-is_irrelevant(const char *message)
-{
-	for (size_t i = 0; i < sizeof(irrelevant) / sizeof(irrelevant[0]); i++)
-		if (strncmp(message, irrelevant[i], strlen(irrelevant[i])) == 0)
-			return true;
-	return false;
-}
 
 /* Returns true for a message such as 'could not open file "x": ...'. The server
  * often logs the cause like that, and only its consequence as FATAL. */
 static bool
 is_file_error(const char *message)
 {
-	return strncmp(message, "could not ", strlen("could not ")) == 0 &&
-	       (strstr(message, " file \"") != NULL ||
-		   strstr(message, " directory \"") != NULL);
+	return text_starts(message, "could not ") &&
+	       text_contains_any(
+		   message, TEXT_LIST(" file \"", " directory \""));
 }
 
 static bool
@@ -96,7 +78,8 @@ server_log_find_error(char *text, const char *prefix, int64_t within_s,
 			continue;
 		if (line.level < LOG_LEVEL_FATAL && is_file_error(line.message))
 			file_error = line.message;
-		if (line.level < LOG_LEVEL_FATAL || is_irrelevant(line.message))
+		if (line.level < LOG_LEVEL_FATAL ||
+		    text_starts_any(line.message, irrelevant))
 			continue;
 		if (file_error != NULL && strchr(line.message, '"') == NULL)
 			snprintf(ret_message, size, "%s, after: %s",
@@ -108,13 +91,12 @@ server_log_find_error(char *text, const char *prefix, int64_t within_s,
 	return found;
 }
 
-/* Parts of messages, from openGauss or requirements_examine(), that indicate
+/* Parts of messages that indicate
  * damaged data. */
 static const char *const signs_of_damage[] = {
 	"checkpoint record",
 	"control file",
 	"global/pg_control",
-	"has no WAL files",
 	"invalid xlog",
 	"translate name to xlog",
 	"invalid redo",
@@ -186,9 +168,8 @@ static bool
 lacks_data(const char *message)
 {
 	return has_any_sign(message, signs_of_absence) &&
-	       (strstr(message, "directory \"") != NULL ||
-		   strstr(message, "\"base/") != NULL ||
-		   strstr(message, "pg_tblspc/") != NULL);
+	       text_contains_any(
+		   message, TEXT_LIST("directory \"", "\"base/", "pg_tblspc/"));
 }
 
 enum start_cause
@@ -218,120 +199,47 @@ server_log_read_prefix(
 	conf_walk(instance, "postgresql.conf", find_prefix, ret_prefix);
 }
 
-/* Opens log_directory, which may be on another file system. */
-static int
-open_directory(const struct instance *instance, char ret_path[LOG_PATH_MAX])
+/* Reads the end of the newest regular file in log_directory that was written
+ * after `since`, and sets ret_path to it. Returns false if there is none. */
+static bool
+read_newest(const struct instance *instance, struct timespec since,
+    char *ret_text, size_t size, char ret_path[PATH_MAX + 1],
+    struct stat *ret_st)
 {
 	struct conf_setting setting = { .name = "log_directory" };
-	const char *given;
+	const char *directory;
 
 	if (!conf_file_read(instance, "postgresql.conf", &setting, 1, NULL))
-		return -1;
-	given = setting.value[0] != '\0' ? setting.value : "pg_log";
-	if (given[0] == '/')
-		snprintf(ret_path, LOG_PATH_MAX, "%s", given);
-	else
-		snprintf(
-		    ret_path, LOG_PATH_MAX, "%s/%s", instance->datadir, given);
-	return open(ret_path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-}
-
-/* Opens the newest regular file that was written after `since`; returns -1 if
- * there is none. */
-static int
-open_newest(
-    DIR *directory, const struct timespec *since, char name[NAME_MAX + 1])
-{
-	struct timespec newest = *since;
-	const struct dirent *entry;
-	struct stat st;
-
-	name[0] = '\0';
-	while ((entry = readdir(directory)) != NULL) {
-		if (fstatat(dirfd(directory), entry->d_name, &st,
+		return false;
+	directory = OWNER_PATH(
+	    instance, setting.value[0] != '\0' ? setting.value : "pg_log");
+	ret_path[0] = '\0';
+	AS_OWNER_OR(instance, return false);
+	DIRECTORY_EACH (entry, directory) {
+		if (fstatat(entry.fd, entry.name, ret_st,
 			AT_SYMLINK_NOFOLLOW) != 0 ||
-		    !S_ISREG(st.st_mode) ||
-		    !moment_time_is_later(st.st_mtim, newest))
+		    !S_ISREG(ret_st->st_mode) ||
+		    !moment_time_is_later(ret_st->st_mtim, since))
 			continue;
-		newest = st.st_mtim;
-		snprintf(name, NAME_MAX + 1, "%s", entry->d_name);
+		since = ret_st->st_mtim;
+		(void)file_path(ret_path, "%s/%s", directory, entry.name);
 	}
-	if (name[0] == '\0')
-		return -1;
-	return openat(dirfd(directory), name,
-	    O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-}
-
-static bool
-read_tail(int fd, struct tail *tail)
-{
-	off_t most = (off_t)tail->size - 1;
-	struct stat st;
-	ssize_t n;
-
-	if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode))
-		return false;
-	tail->is_cut = st.st_size > most;
-	tail->written = st.st_mtime;
-	n = pread(
-	    fd, tail->text, (size_t)most, tail->is_cut ? st.st_size - most : 0);
-	if (n < 0)
-		return false;
-	tail->text[n] = '\0';
-	return true;
-}
-
-/* Reads the end of the newest file that was written after `since`; returns
- * false if there is none. */
-static bool
-read_newest(const struct instance *instance, const struct timespec *since,
-    struct tail *ret_tail)
-{
-	int directory_fd = open_directory(instance, ret_tail->directory),
-	    fd = -1;
-	DIR *directory = NULL;
-	bool is_read = false;
-
-	if (directory_fd >= 0)
-		directory = fdopendir(directory_fd);
-	if (directory != NULL)
-		fd = open_newest(directory, since, ret_tail->name);
-	if (fd >= 0) {
-		is_read = read_tail(fd, ret_tail);
-		close(fd);
-	}
-	if (directory != NULL)
-		closedir(directory);
-	else if (directory_fd >= 0)
-		close(directory_fd);
-	return is_read;
-}
-
-static bool
-read_as_owner(const struct instance *instance, const struct timespec *since,
-    struct tail *tail)
-{
-	struct owner_euid credentials;
-	bool is_read;
-
-	if (!owner_euid_switch(instance, &credentials))
-		return false;
-	is_read = read_newest(instance, since, tail);
-	owner_euid_restore(&credentials);
-	return is_read;
+	return file_read_tail(ret_path, ret_text, size, ret_st);
 }
 
 bool
 server_log_read_tail(const struct instance *instance, time_t since,
     char *ret_text, size_t size, time_t *ret_written)
 {
-	struct tail tail = { .text = ret_text, .size = size };
+	char path[PATH_MAX + 1];
+	struct stat st;
 
-	if (!read_as_owner(instance, &(struct timespec){ since, 0 }, &tail))
+	if (!read_newest(instance, (struct timespec){ since, 0 }, ret_text,
+		size, path, &st))
 		return false;
-	if (tail.is_cut)
+	if ((size_t)st.st_size >= size)
 		memset(ret_text, ' ', strcspn(ret_text, "\n"));
-	*ret_written = tail.written;
+	*ret_written = st.st_mtime;
 	return true;
 }
 
@@ -340,16 +248,15 @@ server_log_last_error(const struct instance *instance,
     const struct timespec *since, char *ret_message, size_t size)
 {
 	static char text[TAIL_MAX];
-	struct tail tail = { .text = text, .size = sizeof(text) };
-	char message[WHY_MAX], prefix[CONF_VALUE_MAX];
+	char message[WHY_MAX], prefix[CONF_VALUE_MAX], path[PATH_MAX + 1];
+	struct stat st;
 
 	server_log_read_prefix(instance, prefix);
-	if (!read_as_owner(instance, since, &tail) ||
-	    !server_log_find_error(tail.text, prefix,
-		tail.written - since->tv_sec + MARGIN_S, message,
+	if (!read_newest(instance, *since, text, sizeof(text), path, &st) ||
+	    !server_log_find_error(text, prefix,
+		st.st_mtime - since->tv_sec + MARGIN_S, message,
 		sizeof(message)))
 		return false;
-	snprintf(ret_message, size, "%.260s (see %s/%s)", message,
-	    tail.directory, tail.name);
+	snprintf(ret_message, size, "%.260s (see %s)", message, path);
 	return true;
 }

@@ -57,8 +57,7 @@ void server_log_read_prefix(
 bool server_log_find_error(char *text, const char *prefix, int64_t within_s,
     char *ret_message, size_t size);
 
-/* Classifies the server's message about a failed start, or the cause of a
- * DEFECT_DAMAGE. */
+/* Classifies the server's message about a failed start. */
 enum start_cause decide_log_cause(const char *message);
 
 #endif

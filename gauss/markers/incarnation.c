@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/random.h>
 #include <sys/stat.h>
@@ -11,6 +12,7 @@
 #include "gauss/files/server_files.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "lib/file.h"
 #include "lib/why.h"
 #include "protocol/files.h"
 
@@ -20,37 +22,13 @@
 
 /* Accepts exactly the format that incarnation_renew() writes: no sign, no
  * blank, no prefix. */
-static bool
-parse_digits(const char *text, uint64_t *ret_id)
-{
-	uint64_t id = 0;
-
-	for (int i = 0; i < DIGITS; i++) {
-		const char *all = "0123456789abcdef";
-		const char *digit =
-		    text[i] == '\0' ? NULL : strchr(all, text[i]);
-
-		if (digit == NULL)
-			return false;
-		id = id << 4 | (uint64_t)(digit - all);
-	}
-	*ret_id = id;
-	return true;
-}
-
 uint64_t
 incarnation_parse(const char *text, const char *node)
 {
-	size_t length = strlen(node);
-	uint64_t id;
-
-	if (length == 0 || !parse_digits(text, &id) || text[DIGITS] != ' ')
+	if (node[0] == '\0' || strspn(text, "0123456789abcdef") != DIGITS ||
+	    strcmp(text + DIGITS, PATH_OF(" %s\n", node)) != 0)
 		return 0;
-	text += DIGITS + 1;
-	if (strncmp(text, node, length) != 0 ||
-	    strcmp(text + length, "\n") != 0)
-		return 0;
-	return id;
+	return strtoull(text, NULL, 16);
 }
 
 uint64_t
@@ -64,37 +42,26 @@ incarnation_read(const struct instance *instance, const char *node)
 	return incarnation_parse(text, node);
 }
 
-static bool
-make_id(uint64_t *ret_id)
-{
-	do {
-		if (getrandom(ret_id, sizeof(*ret_id), 0) !=
-		    (ssize_t)sizeof(*ret_id))
-			return false;
-	} while (*ret_id == 0);
-	return true;
-}
-
 bool
 incarnation_renew(const struct instance *instance, const char *node,
     uint64_t *ret_id, struct why *why)
 {
 	char text[TEXT_MAX];
 	uint64_t id = 0;
-	int n, error = 0;
+	int n;
 
-	if (!make_id(&id))
-		error = -errno;
+	while (id == 0)
+		if (getrandom(&id, sizeof(id), 0) != (ssize_t)sizeof(id))
+			return why_fail(why,
+			    "no random number is available: %s",
+			    strerror(errno));
 	n = snprintf(
 	    text, sizeof(text), "%0*" PRIx64 " %s\n", DIGITS, id, node);
-	if (error == 0 && n >= (int)sizeof(text))
-		error = -ENAMETOOLONG;
-	if (error == 0)
-		error = owner_file_write(
-		    instance, DATA_FILE_INCARNATION, text, (size_t)n);
-	if (error != 0)
-		return why_fail(why, "%s in %s cannot be written: %s",
-		    DATA_FILE_INCARNATION, instance->datadir, strerror(-error));
+	if (n >= (int)sizeof(text))
+		return why_fail(why, "the node name is too long: %s", node);
+	if (!owner_file_store(
+		instance, DATA_FILE_INCARNATION, text, (size_t)n, why))
+		return false;
 	*ret_id = id;
 	return true;
 }

@@ -5,13 +5,13 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "gauss/files/outside_parts.h"
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/file.h"
 #include "lib/text.h"
 #include "protocol/files.h"
 
@@ -20,37 +20,6 @@
 static const char *const files[] = { LAST_RUN_COPIES };
 
 #define NFILES (sizeof(files) / sizeof(files[0]))
-
-/* Copies the rest of the line after "KEY "; returns false if there is no such
- * line. */
-static bool
-find_value(const char *text, const char *key, char *ret_value, size_t size)
-{
-	size_t n = strlen(key);
-	struct text_line line;
-
-	while (text_next_line(&text, &line)) {
-		if (line.length <= n || strncmp(line.at, key, n) != 0 ||
-		    line.at[n] != ' ' || line.length - n - 1 >= size)
-			continue;
-		memcpy(ret_value, line.at + n + 1, line.length - n - 1);
-		ret_value[line.length - n - 1] = '\0';
-		return true;
-	}
-	return false;
-}
-
-static bool
-parse_owner(const char *value, struct last_run *last)
-{
-	unsigned uid, gid;
-
-	if (sscanf(value, "%u %u", &uid, &gid) != 2)
-		return false;
-	last->uid = uid;
-	last->gid = gid;
-	return true;
-}
 
 static bool
 parse_file_system(const char *value, struct file_system *ret_file_system)
@@ -71,13 +40,13 @@ parse_location(const char *text, struct last_run *last)
 {
 	char value[64];
 
-	return find_value(
-		   text, "datadir", last->datadir, sizeof(last->datadir)) &&
-	       find_value(text, "directory", last->directory,
+	return text_find_value(
+		   text, "datadir ", last->datadir, sizeof(last->datadir)) &&
+	       text_find_value(text, "directory ", last->directory,
 		   sizeof(last->directory)) &&
 	       last->directory[0] == '/' &&
-	       find_value(text, "owner", value, sizeof(value)) &&
-	       parse_owner(value, last);
+	       text_find_value(text, "owner ", value, sizeof(value)) &&
+	       sscanf(value, "%u %u", &last->uid, &last->gid) == 2;
 }
 
 bool
@@ -87,15 +56,16 @@ last_run_parse(const char *text, struct last_run *ret_last)
 	struct last_run last = { .uid = 0 };
 
 	if (!parse_location(text, &last) ||
-	    !find_value(text, "file-system", value, sizeof(value)) ||
+	    !text_find_value(text, "file-system ", value, sizeof(value)) ||
 	    !parse_file_system(value, &last.file_system))
 		return false;
-	(void)find_value(text, "version", last.version, sizeof(last.version));
-	(void)find_value(text, "wal", last.wal, sizeof(last.wal));
-	(void)find_value(
-	    text, "tablespaces", last.tablespaces, sizeof(last.tablespaces));
+	(void)text_find_value(
+	    text, "version ", last.version, sizeof(last.version));
+	(void)text_find_value(text, "wal ", last.wal, sizeof(last.wal));
+	(void)text_find_value(
+	    text, "tablespaces ", last.tablespaces, sizeof(last.tablespaces));
 	last.restores_hba =
-	    find_value(text, "restore-hba", value, sizeof(value));
+	    text_find_value(text, "restore-hba ", value, sizeof(value));
 	*ret_last = last;
 	return true;
 }
@@ -131,33 +101,9 @@ last_run_format(const struct last_run *last, char ret_text[LAST_RUN_TEXT_MAX])
 	return fits ? (int)strlen(ret_text) : -1;
 }
 
-static bool
-name_file(const char *resource, const char *what, char ret_name[NAME_MAX])
-{
-	return strchr(resource, '/') == NULL &&
-	       snprintf(ret_name, NAME_MAX, "%s.%s", resource, what) < NAME_MAX;
-}
-
-static ssize_t
-read_file(const char *resource, const char *what, char *ret_text, size_t size)
-{
-	char name[NAME_MAX];
-
-	return name_file(resource, what, name)
-		   ? small_file_read(DIRECTORY, name, ret_text, size)
-		   : -ENAMETOOLONG;
-}
-
-static int
-write_file(
-    const char *resource, const char *what, const char *text, size_t length)
-{
-	char name[NAME_MAX];
-
-	return name_file(resource, what, name)
-		   ? small_file_write(DIRECTORY, name, text, length)
-		   : -ENAMETOOLONG;
-}
+/* The name is "" if the resource's would lead to another directory. */
+#define NAME_OF(resource, what)                                                \
+	(strchr(resource, '/') == NULL ? PATH_OF("%s.%s", resource, what) : "")
 
 bool
 last_run_read(
@@ -165,8 +111,8 @@ last_run_read(
 {
 	char text[LAST_RUN_TEXT_MAX];
 
-	return read_file(resource, STATE_SUFFIX_LAST_RUN, text, sizeof(text)) >=
-		   0 &&
+	return last_run_file(
+		   resource, STATE_SUFFIX_LAST_RUN, text, sizeof(text)) >= 0 &&
 	       last_run_parse(text, ret_last) &&
 	       (datadir == NULL || strcmp(ret_last->datadir, datadir) == 0);
 }
@@ -187,8 +133,8 @@ last_run_read_owner(
 	if (last_run_read(resource, NULL, ret_last) && is_in(ret_last, datadir))
 		return true;
 	*ret_last = (struct last_run){ .uid = 0 };
-	return read_file(resource, STATE_SUFFIX_OWNER, text, sizeof(text)) >=
-		   0 &&
+	return last_run_file(
+		   resource, STATE_SUFFIX_OWNER, text, sizeof(text)) >= 0 &&
 	       parse_location(text, ret_last) && is_in(ret_last, datadir);
 }
 
@@ -207,7 +153,8 @@ last_run_owner(const char *resource, const char *datadir)
 	char text[LAST_RUN_TEXT_MAX];
 
 	if (last_run_read_owner(resource, datadir, &last) ||
-	    (read_file(resource, STATE_SUFFIX_OWNER, text, sizeof(text)) >= 0 &&
+	    (last_run_file(resource, STATE_SUFFIX_OWNER, text, sizeof(text)) >=
+		    0 &&
 		parse_location(text, &last)) ||
 	    last_run_read(resource, NULL, &last))
 		return last.uid;
@@ -216,16 +163,17 @@ last_run_owner(const char *resource, const char *datadir)
 
 /* Writes the file RESOURCE.WHAT, unless it already has this text. */
 static int
-write_record(const char *resource, const char *what, const char *text, int n)
+update_file(const char *resource, const char *what, const char *text, ssize_t n)
 {
-	char before[LAST_RUN_TEXT_MAX];
+	static char before[CONF_FILE_HBA_MAX];
 
 	if (n < 0)
 		return -EINVAL;
-	if (read_file(resource, what, before, sizeof(before)) >= 0 &&
-	    strcmp(before, text) == 0)
+	if (last_run_file(resource, what, before, sizeof(before)) == n &&
+	    memcmp(before, text, (size_t)n) == 0)
 		return 0;
-	return write_file(resource, what, text, (size_t)n);
+	return small_file_write(
+	    DIRECTORY, NAME_OF(resource, what), text, (size_t)n);
 }
 
 int
@@ -234,7 +182,7 @@ last_run_write(const char *resource, const struct last_run *last)
 	char text[LAST_RUN_TEXT_MAX];
 	int n = last_run_format(last, text);
 
-	return write_record(resource, STATE_SUFFIX_LAST_RUN, text, n);
+	return update_file(resource, STATE_SUFFIX_LAST_RUN, text, n);
 }
 
 int
@@ -258,59 +206,47 @@ last_run_learn_owner(
 	strcpy(last.datadir, datadir);
 	strcpy(last.directory, instance->datadir);
 	n = format_location(&last, text);
-	return write_record(resource, STATE_SUFFIX_OWNER, text, n);
+	return update_file(resource, STATE_SUFFIX_OWNER, text, n);
 }
 
 ssize_t
 last_run_file(
     const char *resource, const char *name, char *ret_text, size_t size)
 {
-	return read_file(resource, name, ret_text, size);
+	return small_file_read(
+	    DIRECTORY, NAME_OF(resource, name), ret_text, size);
 }
 
 int
 last_run_replace_file(const char *resource, const char *name, const char *text)
 {
-	return write_file(resource, name, text, strlen(text));
+	return small_file_write(
+	    DIRECTORY, NAME_OF(resource, name), text, strlen(text));
 }
 
 int
 last_run_remove_file(const char *resource, const char *name)
 {
-	char file[NAME_MAX];
-
-	return name_file(resource, name, file)
-		   ? small_file_remove(DIRECTORY, file)
-		   : -ENAMETOOLONG;
+	return small_file_remove(DIRECTORY, NAME_OF(resource, name));
 }
 
 /* Reads facts about the directory as its owner. */
 static bool
 learn_directory(const struct instance *instance, struct last_run *last)
 {
-	struct owner_euid saved_ids;
-	bool is_found;
-
-	if (!owner_euid_switch(instance, &saved_ids))
-		return false;
+	AS_OWNER_OR(instance, return false);
 	outside_parts_learn(last);
-	is_found = file_system_find(last->directory, &last->file_system);
-	owner_euid_restore(&saved_ids);
-	return is_found;
+	return file_system_find(last->directory, &last->file_system);
 }
 
 static bool
 learn_file(
     const struct instance *instance, const char *resource, const char *name)
 {
-	static char now[CONF_FILE_HBA_MAX], before[CONF_FILE_HBA_MAX];
-	ssize_t n = owner_file_read(instance, name, now, sizeof(now));
+	static char text[CONF_FILE_HBA_MAX];
+	ssize_t n = owner_file_read(instance, name, text, sizeof(text));
 
-	if (n <= 0)
-		return false;
-	return (read_file(resource, name, before, sizeof(before)) == n &&
-		   memcmp(now, before, (size_t)n) == 0) ||
-	       write_file(resource, name, now, (size_t)n) == 0;
+	return n > 0 && update_file(resource, name, text, n) == 0;
 }
 
 void

@@ -14,6 +14,7 @@
 #include "gauss/programs/gs_ctl.h"
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/sync_settings.h"
+#include "lib/file.h"
 #include "lib/why.h"
 #include "protocol/files.h"
 
@@ -47,14 +48,8 @@ waits_for_standbys(const struct instance *instance)
 static bool
 write_note(const struct instance *instance, const char *name, struct why *why)
 {
-	int error = owner_file_exists(instance, name)
-			? 0
-			: owner_file_write(instance, name, "", 0);
-
-	if (error != 0)
-		why_set(why, "%s in %s cannot be written: %s", name,
-		    instance->datadir, strerror(-error));
-	return error == 0;
+	return owner_file_exists(instance, name) ||
+	       owner_file_store(instance, name, "", 0, why);
 }
 
 bool
@@ -103,17 +98,12 @@ read_start(const char *resource, struct start *ret_start)
 static void
 sync_opts(const struct instance *instance)
 {
-	struct owner_euid saved_ids;
-	int fd;
+	SCOPED_FD fd = -1;
 
-	if (!owner_euid_switch(instance, &saved_ids))
-		return;
+	AS_OWNER_OR(instance, return );
 	fd = small_file_open_regular(instance->datadir, "postmaster.opts");
-	owner_euid_restore(&saved_ids);
-	if (fd < 0)
-		return;
-	(void)fsync(fd);
-	close(fd);
+	if (fd >= 0)
+		(void)fsync(fd);
 }
 
 /*

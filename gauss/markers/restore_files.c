@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/markers/restore_files.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
@@ -13,6 +12,7 @@
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
+#include "lib/file.h"
 #include "lib/why.h"
 #include "protocol/files.h"
 
@@ -70,13 +70,9 @@ restore_mark_write(const struct instance *instance,
 	char text[TEXT_MAX];
 	int n = snprintf(text, sizeof(text), "%u %" PRIu64 " %s\n",
 	    mark->time_s, mark->term, mark->origin);
-	int error =
-	    owner_file_write(instance, DATA_FILE_RESTORED, text, (size_t)n);
 
-	if (error != 0)
-		why_set(why, "%s in %.300s cannot be written: %s",
-		    DATA_FILE_RESTORED, instance->datadir, strerror(-error));
-	return error == 0;
+	return owner_file_store(
+	    instance, DATA_FILE_RESTORED, text, (size_t)n, why);
 }
 
 bool
@@ -125,41 +121,23 @@ is_name(const char *name)
 	return name[0] != '.' && name[n] == '\0' && n < RECOVERY_SLOT_MAX;
 }
 
-static bool
-is_marked(const char *slots, const char *name)
-{
-	char path[PATH_MAX], state[STATE_MAX];
-	ssize_t n;
-
-	if (snprintf(path, sizeof(path), "%s/%s", slots, name) >=
-	    (int)sizeof(path))
-		return false;
-	n = small_file_read(path, "state", state, sizeof(state));
-	return n > 0 && restore_slot_is_one(state, (size_t)n);
-}
-
 bool
 restore_slot_find(
     const struct instance *instance, char ret_name[RECOVERY_SLOT_MAX])
 {
-	char slots[PATH_MAX + 16];
-	const struct dirent *entry;
-	struct owner_euid saved_ids;
-	DIR *directory;
-	bool found = false;
+	char state[STATE_MAX];
 
-	if (!owner_euid_switch(instance, &saved_ids))
-		return false;
-	snprintf(slots, sizeof(slots), "%s/pg_replslot", instance->datadir);
-	directory = opendir(slots);
-	while (
-	    directory != NULL && !found && (entry = readdir(directory)) != NULL)
-		if (is_name(entry->d_name) && is_marked(slots, entry->d_name)) {
-			strcpy(ret_name, entry->d_name);
-			found = true;
+	AS_OWNER_OR(instance, return false);
+	DIRECTORY_EACH (slot, OWNER_PATH(instance, "pg_replslot")) {
+		ssize_t n = small_file_read(
+		    PATH_OF("%s/pg_replslot/%s", instance->datadir, slot.name),
+		    "state", state, sizeof(state));
+
+		if (is_name(slot.name) && n > 0 &&
+		    restore_slot_is_one(state, (size_t)n)) {
+			strcpy(ret_name, slot.name);
+			return true;
 		}
-	if (directory != NULL)
-		closedir(directory);
-	owner_euid_restore(&saved_ids);
-	return found;
+	}
+	return false;
 }

@@ -7,9 +7,9 @@
 #include <unistd.h>
 
 #include "gauss/files/small_file.h"
-#include "gauss/programs/proc_table.h"
 #include "gauss/settings/setting_table.h"
 #include "lib/own_files.h"
+#include "lib/proc_table.h"
 #include "lib/run_file.h"
 #include "lib/text.h"
 #include "lib/why.h"

@@ -10,9 +10,8 @@
 #include "gauss/programs/owner_process.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
-
-#define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 
 /*
  * Returns true for an error after which a running server applies none of the
@@ -22,28 +21,18 @@
 static bool
 rejects_whole_file(const char *message)
 {
-	static const char *const beginnings[] = {
-		"unrecognized configuration parameter",
-		"syntax error in file",
-		"could not open configuration file",
-	};
-
-	for (size_t i = 0; i < COUNT(beginnings); i++)
-		if (strncmp(message, beginnings[i], strlen(beginnings[i])) == 0)
-			return true;
-	return false;
+	return text_starts_any(message,
+	    TEXT_LIST("unrecognized configuration parameter",
+		"syntax error in file", "could not open configuration file"));
 }
 
 /* Returns the text after the label, or NULL if the line has none. */
 static const char *
 after(const char *line, const char *label)
 {
-	const char *found = strstr(line, label);
+	const char *found = text_after(line, label);
 
-	if (found == NULL)
-		return NULL;
-	found += strlen(label);
-	return found + strspn(found, " ");
+	return found == NULL ? NULL : found + strspn(found, " ");
 }
 
 /* Returns the message of a fatal error, or NULL. The dynamic loader's errors,

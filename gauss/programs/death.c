@@ -3,15 +3,13 @@
 
 #include <poll.h>
 #include <signal.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
-#include "gauss/files/small_file.h"
-#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_sockets.h"
+#include "lib/file.h"
+#include "lib/proc_table.h"
+#include "lib/process_watch.h"
 
 /*
  * Values of the field "flags" in /proc/PID/stat. The kernel never clears them.
@@ -60,58 +58,32 @@ decide_death(const struct death_facts *facts)
 		   : DEATH_UNPROVEN;
 }
 
-static unsigned long long
-read_number(const char *status, const char *key, int base)
-{
-	const char *line = strstr(status, key);
-
-	return line == NULL ? 0 : strtoull(line + strlen(key), NULL, base);
-}
-
+/* Adds one thread to the facts. Returns false if the thread exists but cannot
+ * be read. */
 static bool
-has_last_signal(const char *status, const char *key)
+count_thread(pid_t thread, struct death_facts *facts, pid_t *tracer)
 {
-	return (read_number(status, key, 16) >> (LAST_SIGNAL - 1) & 1) != 0;
-}
-
-struct census {
-	struct death_facts *facts;
-	pid_t *tracer;
-};
-
-/*
- * Adds one thread to the death_facts. Returns true, which ends the walk over
- * the threads, if the thread exists but cannot be read.
- */
-static bool
-count_thread(pid_t thread, const void *context)
-{
-	const struct census *census = context;
-	struct death_facts *facts = census->facts;
-	char directory[32], status[8192];
+	const uint64_t last_signal = UINT64_C(1) << (LAST_SIGNAL - 1);
+	struct proc_status status;
 	struct proc_stat stat;
 
-	snprintf(directory, sizeof(directory), "/proc/%d/task/%d", (int)thread,
-	    (int)thread);
-	if (small_file_read(directory, "stat", status, sizeof(status)) < 0 ||
-	    !proc_stat_parse(status, &stat) ||
-	    small_file_read(directory, "status", status, sizeof(status)) < 0)
-		return access(directory, F_OK) == 0;
+	if (!proc_stat_read(thread, &stat) ||
+	    !proc_status_read(thread, &status))
+		return access(PATH_OF(
+				  "/proc/%d/task/%d", (int)thread, (int)thread),
+			   F_OK) != 0;
 	facts->nthreads++;
 	facts->kernel_dumps |=
 	    (stat.flags & (PF_DUMPCORE | PF_EXITING)) == PF_DUMPCORE;
-	if (*census->tracer == 0)
-		*census->tracer =
-		    (pid_t)read_number(status, "\nTracerPid:", 10);
+	if (*tracer == 0)
+		*tracer = status.tracer;
 	if (is_exiting(&stat))
-		return false;
+		return true;
 	facts->nalive++;
 	facts->nrunning += stat.state != 't' && stat.state != 'T';
-	facts->nimmune += has_last_signal(status, "\nSigBlk:") ||
-			  has_last_signal(status, "\nSigIgn:") ||
-			  has_last_signal(status, "\nSigCgt:");
-	facts->is_signal_pending |= has_last_signal(status, "\nShdPnd:");
-	return false;
+	facts->nimmune += (status.harmless & last_signal) != 0;
+	facts->is_signal_pending |= (status.pending & last_signal) != 0;
+	return true;
 }
 
 /*
@@ -127,10 +99,11 @@ gather_facts(const struct instance *instance, pid_t server)
 	struct proc_stat stat;
 	pid_t tracer = 0;
 
-	if (!proc_stat_read(server, &stat) || !death_is_possible(&stat) ||
-	    process_any_thread(
-		server, count_thread, &(struct census){ &facts, &tracer }))
-		return (struct death_facts){ 0 };
+	if (!proc_stat_read(server, &stat) || !death_is_possible(&stat))
+		return facts;
+	PROC_EACH_THREAD (thread, server)
+		if (!count_thread(thread.number, &facts, &tracer))
+			return (struct death_facts){ 0 };
 	facts.has_dumper = tracer != 0 && process_is_of(instance, tracer) &&
 			   proc_stat_read(tracer, &stat) &&
 			   (stat.parent == server || facts.nalive == 0);
@@ -154,7 +127,7 @@ static enum death
 prevent_resumption(
     const struct instance *instance, pid_t server, struct moment deadline)
 {
-	int fd = process_watch(server);
+	SCOPED_FD fd = process_watch(server);
 	struct death_facts facts = gather_facts(instance, server);
 
 	while (fd >= 0 && decide_death(&facts) == DEATH_UNPROVEN &&
@@ -164,8 +137,6 @@ prevent_resumption(
 		(void)poll(NULL, 0, POLL_MS);
 		facts = gather_facts(instance, server);
 	}
-	if (fd >= 0)
-		close(fd);
 	return decide_death(&facts);
 }
 

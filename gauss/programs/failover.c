@@ -1,17 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/programs/failover.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <stdio.h>
-#include <string.h>
-#include <unistd.h>
 
 #include "gauss/files/server_files.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
+#include "lib/file.h"
 #include "lib/why.h"
 
 /* How long the server may take to begin its promotion: normally milliseconds,
@@ -22,18 +19,11 @@
 static bool
 leave_file(const struct instance *instance)
 {
-	char path[PATH_MAX + 16];
-	struct owner_euid saved_ids;
-	int fd;
+	SCOPED_FD fd = -1;
 
-	snprintf(path, sizeof(path), "%s/failover", instance->datadir);
-	if (!owner_euid_switch(instance, &saved_ids))
-		return false;
-	fd = open(path,
+	AS_OWNER_OR(instance, return false);
+	fd = open(OWNER_PATH(instance, "failover"),
 	    O_WRONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0600);
-	owner_euid_restore(&saved_ids);
-	if (fd >= 0)
-		close(fd);
 	return fd >= 0;
 }
 

@@ -5,14 +5,15 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
+#include "lib/file.h"
 #include "lib/moment.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define ANSWER_MS 1000
@@ -31,10 +32,9 @@ struct installation_verdict {
 static enum ocf_status
 find_gs_ctl(const struct instance *instance, struct why *why)
 {
-	char path[PATH_MAX + 16];
+	const char *path = PATH_OF("%s/bin/gs_ctl", instance->gausshome);
 	struct stat st;
 
-	snprintf(path, sizeof(path), "%s/bin/gs_ctl", instance->gausshome);
 	if (stat(path, &st) != 0) {
 		why_set(why, "openGauss is not here: %s: %s", path,
 		    strerror(errno));
@@ -109,85 +109,62 @@ check_version(const struct instance *instance, struct why *why)
 	return OCF_ERR_INSTALLED;
 }
 
-/* Checks the installation in the child process, which first gives up root's
- * rights for good. */
-static bool
-check_installation(const void *context, int reply_fd)
+static void
+check_as_owner(const struct instance *instance, const void *argument,
+    struct moment deadline, void *ret_verdict)
 {
-	const struct instance *instance = context;
-	struct installation_verdict verdict = { .status = OCF_ERR_GENERIC };
+	struct installation_verdict *verdict = ret_verdict;
 
-	if (!owner_setuid_become(instance)) {
-		why_set(&verdict.why, "cannot become %s: %s", instance->owner,
-		    strerror(errno));
-	} else {
-		verdict.status = find_gs_ctl(instance, &verdict.why);
-		if (verdict.status == OCF_SUCCESS)
-			verdict.status = check_owner(instance, &verdict.why);
-		if (verdict.status == OCF_SUCCESS)
-			verdict.status = check_version(instance, &verdict.why);
-	}
-	return child_reply(reply_fd, &verdict, sizeof(verdict));
-}
-
-void
-installation_begin(
-    const struct instance *instance, struct installation_check *ret_check)
-{
-	ret_check->until = moment_after(moment_now(), ANSWER_MS);
-	(void)child_start(check_installation, instance, &ret_check->child);
+	(void)argument;
+	(void)deadline;
+	verdict->status = find_gs_ctl(instance, &verdict->why);
+	if (verdict->status == OCF_SUCCESS)
+		verdict->status = check_owner(instance, &verdict->why);
+	if (verdict->status == OCF_SUCCESS)
+		verdict->status = check_version(instance, &verdict->why);
 }
 
 enum ocf_status
-installation_end(const struct instance *instance,
-    struct installation_check *check, struct why *why)
+installation_check(const struct instance *instance, struct why *why)
 {
 	struct installation_verdict verdict;
-	bool is_answered = child_receive(
-	    &check->child, check->until, &verdict, sizeof(verdict));
 
-	child_end(&check->child);
-	if (!is_answered) {
+	if (!owner_call(instance, check_as_owner, NULL,
+		moment_after(moment_now(), ANSWER_MS - OWNER_CALL_GRACE_MS),
+		&verdict, sizeof(verdict))) {
 		why_set(why,
 		    "%s does not answer within %d s: is its disk away?",
 		    instance->gausshome, ANSWER_MS / 1000);
 		return OCF_ERR_GENERIC;
 	}
 	if (verdict.status != OCF_SUCCESS)
-		why_set(why, "%s", verdict.why.text);
+		why_set(why, "%.*s", WHY_MAX - 1, verdict.why.text);
 	return verdict.status;
 }
 
 #define FILE_NAME "version.cfg"
 #define PRODUCT   "openGauss-Server-"
-#define CHARACTERS                                                             \
-	"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._"
 
 bool
 installation_read_release(const char *gausshome, uid_t uid, gid_t gid,
     char ret_name[RELEASE_NAME_MAX])
 {
 	static struct instance owner;
-	struct owner_euid saved_ids;
 	char head[RELEASE_NAME_MAX + 1];
-	ssize_t n;
 	size_t length;
 
 	owner.uid = uid;
 	owner.gid = gid;
-	if (gausshome[0] == '\0' || !owner_euid_switch(&owner, &saved_ids))
+	AS_OWNER_OR(&owner, return false);
+	if (gausshome[0] == '\0' ||
+	    small_file_read_head(gausshome, FILE_NAME, head, sizeof(head)) <= 0)
 		return false;
-	n = small_file_read_head(gausshome, FILE_NAME, head, sizeof(head));
-	owner_euid_restore(&saved_ids);
-	if (n <= 0)
-		return false;
-	length = strspn(head, CHARACTERS);
+	length = strspn(head, TEXT_ALNUM "-._");
 	if (length == 0 || length >= RELEASE_NAME_MAX ||
 	    (head[length] != '\n' && head[length] != '\r'))
 		return false;
 	head[length] = '\0';
-	strcpy(ret_name, head + (strncmp(head, PRODUCT, strlen(PRODUCT)) == 0
-					? strlen(PRODUCT)
-					: 0));
+	strcpy(ret_name,
+	    head + (text_starts(head, PRODUCT) ? strlen(PRODUCT) : 0));
 	return true;
 }

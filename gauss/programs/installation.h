@@ -9,26 +9,15 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-#include "lib/child.h"
-#include "lib/moment.h"
 #include "ocf/status.h"
 
 struct instance;
 struct why;
 
-struct installation_check {
-	struct child child;
-	struct moment until;
-};
-
-/* Starts the check in a child process, as the database's owner, because the
- * disk of GAUSSHOME may hang. Each call needs an installation_end(). */
-void installation_begin(
-    const struct instance *instance, struct installation_check *ret_check);
-
 /*
- * Waits at most a second for the result. Every result but OCF_SUCCESS sets
- * *why:
+ * Runs in a child process as the database's owner, because the disk of
+ * GAUSSHOME may hang, and takes about a second at most. Every result but
+ * OCF_SUCCESS sets *why:
  *
  * OCF_ERR_INSTALLED: gs_ctl is missing, or its major version differs from the
  *     data's.
@@ -36,8 +25,8 @@ void installation_begin(
  *     That user could replace them, and so control the database.
  * OCF_ERR_GENERIC: the check timed out.
  */
-enum ocf_status installation_end(const struct instance *instance,
-    struct installation_check *check, struct why *why);
+enum ocf_status installation_check(
+    const struct instance *instance, struct why *why);
 
 #define RELEASE_NAME_MAX 48
 

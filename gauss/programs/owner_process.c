@@ -7,9 +7,7 @@
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -55,16 +53,6 @@ become_owner(const struct instance *instance)
 		_exit(1);
 }
 
-/* Makes this process end together with its parent. Must be called after the
- * change of user, which resets PR_SET_PDEATHSIG. */
-static void
-end_with(pid_t parent)
-{
-	prctl(PR_SET_PDEATHSIG, (unsigned long)SIGKILL);
-	if (getppid() != parent)
-		_exit(0);
-}
-
 bool
 owner_setuid_become(const struct instance *instance)
 {
@@ -90,14 +78,8 @@ owner_setuid_begin(const struct instance *instance, int socket_fd, pid_t parent)
 	process_reset_signals();
 	keep_only(socket_fd);
 	become_owner(instance);
-	end_with(parent);
+	process_end_with(parent, SIGKILL);
 }
-
-/*
- * How long owner_call() waits beyond the deadline, so that it still gets the
- * reply of a function that returns just at the deadline.
- */
-#define GRACE_MS 300
 
 struct owner_job {
 	const struct instance *instance;
@@ -132,7 +114,7 @@ owner_call(const struct instance *instance, owner_call_function *function,
 
 	memset(ret_result, 0, size);
 	return child_call(call_as_owner, &call,
-	    moment_after(deadline, GRACE_MS), ret_result, size);
+	    moment_after(deadline, OWNER_CALL_GRACE_MS), ret_result, size);
 }
 
 void

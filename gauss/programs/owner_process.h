@@ -51,6 +51,10 @@ bool owner_setuid_become(const struct instance *instance);
 typedef void owner_call_function(const struct instance *instance,
     const void *argument, struct moment deadline, void *ret_result);
 
+/* Time beyond the deadline, for the reply of a function that returns just then.
+ */
+#define OWNER_CALL_GRACE_MS 300
+
 /*
  * Returns false and zeroes the result if the child fails, or has not replied
  * shortly after the deadline. The result is not trustworthy: the caller must

@@ -1,57 +1,38 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/programs/process.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdbool.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <sys/types.h>
 #include <unistd.h>
 
 #include "gauss/files/server_files.h"
-#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "gauss/programs/death.h"
-#include "gauss/programs/proc_table.h"
-#include "lib/child.h"
+#include "lib/file.h"
+#include "lib/proc_table.h"
+#include "lib/process_watch.h"
+#include "lib/text.h"
 #include "lib/why.h"
-
-/*
- * is_same_directory() distinguishes a process in this host's data directory
- * from one in a container that has another directory with the same path.
- */
 
 /* Returns true if the process is in this process's namespace of the given kind,
  * or if the kernel does not report that. */
 static bool
 shares_namespace(pid_t pid, const char *kind)
 {
-	char path[64], theirs[64], ours[64];
-	ssize_t n, m;
+	char theirs[PATH_MAX], ours[PATH_MAX];
 
-	snprintf(path, sizeof(path), "/proc/%d/ns/%s", (int)pid, kind);
-	n = readlink(path, theirs, sizeof(theirs));
-	snprintf(path, sizeof(path), "/proc/self/ns/%s", kind);
-	m = readlink(path, ours, sizeof(ours));
-	return n < 0 || m < 0 ||
-	       (n == m && memcmp(theirs, ours, (size_t)n) == 0);
-}
-
-/* Reads the file's identity. Uses cached attributes, so that it does not block
- * on an unreachable network disk. */
-static bool
-stat_directory(const char *path, struct statx *ret_st)
-{
-	return statx(AT_FDCWD, path, AT_STATX_DONT_SYNC,
-		   STATX_INO | STATX_NLINK, ret_st) == 0;
+	return !file_read_link(
+		   PATH_OF("/proc/%d/ns/%s", (int)pid, kind), theirs) ||
+	       !file_read_link(PATH_OF("/proc/self/ns/%s", kind), ours) ||
+	       strcmp(theirs, ours) == 0;
 }
 
 /*
@@ -63,8 +44,7 @@ stat_directory(const char *path, struct statx *ret_st)
 static bool
 is_same_directory(pid_t pid, const char *directory)
 {
-	struct statx theirs, ours;
-	char path[64];
+	struct statx theirs;
 
 	/*
 	 * A process in the caller's mount namespace sees the same directory.
@@ -73,112 +53,14 @@ is_same_directory(pid_t pid, const char *directory)
 	 */
 	if (shares_namespace(pid, "mnt"))
 		return true;
-	snprintf(path, sizeof(path), "/proc/%d/cwd", (int)pid);
 	/* A deleted directory cannot be compared, so compare the pid
 	 * namespaces. */
-	if (!stat_directory(path, &theirs) || theirs.stx_nlink == 0)
+	if (statx(AT_FDCWD, PROC_PATH(pid, "cwd"), AT_STATX_DONT_SYNC,
+		STATX_NLINK, &theirs) != 0 ||
+	    theirs.stx_nlink == 0)
 		return shares_namespace(pid, "pid");
-	return stat_directory(directory, &ours) &&
-	       theirs.stx_ino == ours.stx_ino &&
-	       theirs.stx_dev_major == ours.stx_dev_major &&
-	       theirs.stx_dev_minor == ours.stx_dev_minor;
+	return proc_leads_to(pid, "cwd", directory);
 }
-
-/*
- * An exit watch replaces pidfd on kernels before Linux 5.3.
- *
- * A helper process checks /proc every 10 ms until the watched process has
- * exited. It is not a child of the caller, and exits when the caller closes the
- * descriptor.
- */
-
-#define LOOK_MS 10
-
-/*
- * Returns true if the process has ended. An open directory in /proc stays bound
- * to its process: it has no files after the process has exited, even if the pid
- * is reused. A zombie counts as ended only if none of its threads is left. If
- * the file cannot be read for another reason, the process counts as alive.
- */
-static bool
-has_ended(int directory)
-{
-	char text[1024];
-	struct proc_stat stat;
-	int fd = openat(directory, "stat", O_RDONLY | O_CLOEXEC);
-	ssize_t n = fd < 0 ? -1 : read(fd, text, sizeof(text) - 1);
-	int error = errno;
-
-	if (fd >= 0)
-		close(fd);
-	if (n < 0)
-		return error == ENOENT || error == ESRCH;
-	text[n] = '\0';
-	return proc_stat_parse(text, &stat) &&
-	       strchr("ZXx", stat.state) != NULL && stat.nthreads <= 1;
-}
-
-/* Starts the helper process, which exits when the watched process has ended. */
-static bool
-start_exit_watch(int directory, int pipe_fd)
-{
-	struct pollfd listener = { .fd = pipe_fd };
-	int *const keep[] = { &directory, &listener.fd };
-	int side = child_detach("gaussha-waitpid", keep, 2);
-
-	if (side != 0)
-		return side > 0;
-	/*
-	 * An event on the pipe means that the process which requested the watch
-	 * has closed its end.
-	 */
-	while (!has_ended(directory) && poll(&listener, 1, LOOK_MS) <= 0)
-		;
-	_exit(0);
-}
-
-/*
- * Returns a descriptor that becomes readable when the process exits; the caller
- * closes it. Returns -1 and sets errno on failure, ESRCH if there is no such
- * process.
- *
- * The descriptor also becomes readable if the helper process is killed, so a
- * caller that depends on the process's death must check again.
- */
-static int
-open_exit_watch(pid_t pid)
-{
-	char path[32];
-	int directory, ends[2];
-	bool begun;
-
-	snprintf(path, sizeof(path), "/proc/%d", (int)pid);
-	directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (directory < 0) {
-		errno = errno == ENOENT ? ESRCH : errno;
-		return -1;
-	}
-	if (pipe2(ends, O_CLOEXEC) != 0) {
-		close(directory);
-		return -1;
-	}
-	begun = start_exit_watch(directory, ends[1]);
-	close(directory);
-	close(ends[1]);
-	if (begun)
-		return ends[0];
-	close(ends[0]);
-	errno = EAGAIN;
-	return -1;
-}
-
-/* These calls exist since Linux 5.3; a build host may have older headers. */
-#ifndef SYS_pidfd_send_signal
-#define SYS_pidfd_send_signal 424
-#endif
-#ifndef SYS_pidfd_open
-#define SYS_pidfd_open 434
-#endif
 
 /* Number of processes killed at once; the next scan of /proc finds the rest. */
 #define VICTIMS_MAX 64
@@ -198,114 +80,18 @@ open_exit_watch(pid_t pid)
 /* The kernel appends this to the path of a deleted file. */
 #define DELETED " (deleted)"
 
-struct proc_status {
-	char state; /* state letter of proc(5): 'R', 'S', 'D', 'T', 'Z', ... */
-	uid_t uid;  /* effective user */
-	bool leads; /* a process, not a thread */
-};
-
+/* Returns true if datadir is the thread's working directory, even if it was
+ * deleted: the server continues to run in it and keeps its port. Compares paths
+ * as text, because stat() would block on a dead disk. */
 static bool
-has_line(const char *text, const char *key, const char **ret_value)
+is_in(pid_t thread, const char *datadir)
 {
-	const char *line = strstr(text, key);
+	char target[PATH_MAX];
+	const char *rest = file_read_link(PROC_PATH(thread, "cwd"), target)
+			       ? text_behind(target, datadir)
+			       : NULL;
 
-	if (line == NULL || line[-1] != '\n')
-		return false;
-	*ret_value = line + strlen(key);
-	return true;
-}
-
-static bool
-inspect_process(pid_t pid, struct proc_status *ret_info)
-{
-	char directory[32], text[8192];
-	const char *state, *uid, *tgid;
-	unsigned effective;
-
-	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
-	if (small_file_read(directory, "status", text, sizeof(text)) < 0 ||
-	    !has_line(text, "State:", &state) ||
-	    !has_line(text, "Tgid:", &tgid) || !has_line(text, "Uid:", &uid) ||
-	    sscanf(uid, "%*u %u", &effective) != 1)
-		return false;
-	ret_info->state = state[strspn(state, " \t")];
-	ret_info->uid = effective;
-	ret_info->leads = strtol(tgid, NULL, 10) == pid;
-	return true;
-}
-
-/* Returns true if the link leads to this directory, even if that was deleted:
- * the server continues to run in it and keeps its port. */
-static bool
-links_to(const char *path, const char *directory)
-{
-	char text[PATH_MAX + sizeof(DELETED)];
-	ssize_t n = readlink(path, text, sizeof(text) - 1);
-	size_t length = strlen(directory);
-
-	if (n < 0)
-		return false;
-	text[n] = '\0';
-	return strncmp(text, directory, length) == 0 &&
-	       (text[length] == '\0' || strcmp(text + length, DELETED) == 0);
-}
-
-bool
-process_any_thread(pid_t pid,
-    bool (*matches)(pid_t thread, const void *context), const void *context)
-{
-	const struct dirent *entry;
-	bool found = false;
-	char path[64];
-	DIR *tasks;
-
-	snprintf(path, sizeof(path), "/proc/%d/task", (int)pid);
-	tasks = opendir(path);
-	if (tasks == NULL)
-		return false;
-	while (!found && (entry = readdir(tasks)) != NULL) {
-		long tid = strtol(entry->d_name, NULL, 10);
-
-		found = tid > 0 && matches((pid_t)tid, context);
-	}
-	closedir(tasks);
-	return found;
-}
-
-struct thread_search {
-	const char *name;
-	pid_t *ret_thread;
-};
-
-static bool
-has_name(pid_t thread, const void *context)
-{
-	const struct thread_search *search = context;
-	struct proc_stat stat;
-
-	*search->ret_thread = thread;
-	return proc_stat_read(thread, &stat) &&
-	       strcmp(stat.name, search->name) == 0;
-}
-
-pid_t
-process_find_thread(pid_t pid, const char *name)
-{
-	pid_t thread = 0;
-	const struct thread_search search = { name, &thread };
-
-	return process_any_thread(pid, has_name, &search) ? thread : 0;
-}
-
-/* Returns true if datadir is the thread's working directory. Compares paths as
- * text, because stat() would block on a dead disk. */
-static bool
-is_in(pid_t thread, const void *datadir)
-{
-	char path[64];
-
-	snprintf(path, sizeof(path), "/proc/%d/cwd", (int)thread);
-	return links_to(path, datadir);
+	return rest != NULL && (rest[0] == '\0' || strcmp(rest, DELETED) == 0);
 }
 
 /*
@@ -320,7 +106,12 @@ works_in(pid_t pid, const char *datadir)
 	errno = 0;
 	if (is_in(pid, datadir))
 		return true;
-	return errno == ENOENT && process_any_thread(pid, is_in, datadir);
+	if (errno != ENOENT)
+		return false;
+	PROC_EACH_THREAD (thread, pid)
+		if (is_in(thread.number, datadir))
+			return true;
+	return false;
 }
 
 bool
@@ -329,26 +120,9 @@ process_is_of(const struct instance *instance, pid_t pid)
 	struct proc_status info;
 
 	return works_in(pid, instance->datadir) &&
-	       inspect_process(pid, &info) && info.leads &&
+	       proc_status_read(pid, &info) && info.process == pid &&
 	       info.uid == instance->uid &&
 	       is_same_directory(pid, instance->datadir);
-}
-
-static bool
-has_terminal(pid_t pid)
-{
-	struct proc_stat stat;
-
-	return proc_stat_read(pid, &stat) && stat.terminal != 0;
-}
-
-/* Matches "gaussdb" and MogDB's "mogdb", also with " (deleted)" appended after
- * an update of the software. */
-static bool
-is_server_name(const char *name)
-{
-	return strncmp(name, "gaussdb", strlen("gaussdb")) == 0 ||
-	       strncmp(name, "mogdb", strlen("mogdb")) == 0;
 }
 
 /* Returns true if the process runs another program than openGauss's server;
@@ -356,17 +130,12 @@ is_server_name(const char *name)
 static bool
 has_other_program(pid_t pid)
 {
-	char path[64], exe[PATH_MAX];
-	const char *name;
-	ssize_t n;
+	char exe[PATH_MAX];
 
-	snprintf(path, sizeof(path), "/proc/%d/exe", (int)pid);
-	n = readlink(path, exe, sizeof(exe) - 1);
-	if (n < 0)
-		return false;
-	exe[n] = '\0';
-	name = strrchr(exe, '/');
-	return name == NULL || !is_server_name(name + 1);
+	/* The name may end with DELETED after an update of the software. */
+	return file_read_link(PROC_PATH(pid, "exe"), exe) &&
+	       !text_starts_any(
+		   file_basename(exe), TEXT_LIST("gaussdb", "mogdb"));
 }
 
 /*
@@ -377,7 +146,7 @@ has_other_program(pid_t pid)
 static bool
 is_administrator(pid_t pid)
 {
-	return has_terminal(pid) && has_other_program(pid);
+	return proc_has_terminal(pid) && has_other_program(pid);
 }
 
 /* Returns the pid of the postmaster, or 0 if it does not run. */
@@ -409,22 +178,15 @@ is_victim(const struct instance *instance, pid_t server, pid_t pid)
 static int
 find_all(const struct instance *instance, pid_t *ret_pids, int max)
 {
-	pid_t server = find_server(instance);
-	DIR *proc = opendir("/proc");
-	const struct dirent *entry;
+	const pid_t server = find_server(instance);
+	SCOPED_LISTING process = file_list("/proc");
 	int npids = 0;
 
-	if (proc == NULL)
-		return -1;
-	while (npids < max && (entry = readdir(proc)) != NULL) {
-		long pid = strtol(entry->d_name, NULL, 10);
-
-		if (pid > 0 && pid != getpid() &&
-		    is_victim(instance, server, (pid_t)pid))
-			ret_pids[npids++] = (pid_t)pid;
-	}
-	closedir(proc);
-	return npids;
+	while (npids < max && file_list_next_number(&process))
+		if (process.number != getpid() &&
+		    is_victim(instance, server, process.number))
+			ret_pids[npids++] = process.number;
+	return process.error == 0 ? npids : -1;
 }
 
 /*
@@ -445,7 +207,7 @@ find_server_or_remains(const struct instance *instance, bool *ret_is_server)
 	*ret_is_server = process_is_of(instance, file.pid);
 	return *ret_is_server || (proc_stat_read(file.pid, &stat) &&
 				     stat.state == 'Z' && stat.nthreads > 1 &&
-				     inspect_process(file.pid, &info) &&
+				     proc_status_read(file.pid, &info) &&
 				     info.uid == instance->uid)
 		   ? file.pid
 		   : 0;
@@ -494,113 +256,36 @@ process_is_stuck(pid_t pid)
 {
 	struct proc_status info;
 
-	return inspect_process(pid, &info) &&
+	return proc_status_read(pid, &info) &&
 	       strchr("TtDZ", info.state) != NULL;
 }
 
-static int
-open_pidfd(pid_t pid)
-{
-	return (int)syscall(SYS_pidfd_open, pid, 0);
-}
-
-int
-process_watch(pid_t pid)
-{
-	int fd = open_pidfd(pid);
-
-	return fd < 0 && errno == ENOSYS ? open_exit_watch(pid) : fd;
-}
-
-/*
- * Sends the signal. On a kernel without pidfd, fd comes from open_exit_watch(),
- * and kill() is used: while fd reports the process as alive, its pid cannot
- * have been reused.
- */
-bool
-process_signal(int fd, pid_t pid, int number)
-{
-	struct pollfd watch = { .fd = fd, .events = POLLIN };
-
-	if (syscall(SYS_pidfd_send_signal, fd, number, NULL, 0) == 0)
-		return true;
-	/* EBADF: Linux 5.1 has pidfd_send_signal(), but cannot use this
-	 * descriptor. */
-	return (errno == ENOSYS || errno == EBADF) && poll(&watch, 1, 0) == 0 &&
-	       kill(pid, number) == 0;
-}
-
-/*
- * Kills a process of the instance. The pidfd is opened before the process is
- * checked, so the signal cannot hit a later process with the same pid. Returns
- * the pidfd, or -1.
- */
-static int
-kill_one(const struct instance *instance, pid_t pid)
-{
-	pid_t server = find_server(instance);
-	int fd = open_pidfd(pid);
-	bool has_none = fd < 0 && errno == ENOSYS;
-
-	if (!is_victim(instance, server, pid)) {
-		if (fd >= 0)
-			close(fd);
-		return -1;
-	}
-	if (fd >= 0)
-		(void)syscall(SYS_pidfd_send_signal, fd, SIGKILL, NULL, 0);
-	else if (has_none)
-		(void)kill(pid, SIGKILL);
-	return fd;
-}
-
-/* Waits until all processes have exited, or until it is time to scan again. */
-static void
-await_deaths(struct pollfd *fds, int nfds, struct moment until)
-{
-	int left = nfds;
-
-	while (left > 0) {
-		int64_t ms = moment_left_ms(until, moment_now());
-
-		if (ms == 0 || poll(fds, (nfds_t)nfds, (int)ms) < 0)
-			return;
-		for (int i = 0; i < nfds; i++) {
-			if (fds[i].revents == 0)
-				continue;
-			close(fds[i].fd);
-			fds[i].fd = -1; /* makes poll() ignore the entry */
-			fds[i].revents = 0;
-			left--;
-		}
-	}
-}
-
+/* Kills processes of the instance, and waits until they have exited or it is
+ * time to scan again. */
 static void
 kill_some(const struct instance *instance, const pid_t *pids, int npids,
     struct moment deadline)
 {
-	struct pollfd fds[VICTIMS_MAX];
-	int nfds = 0;
-	struct moment until;
+	struct moment soon, later;
+	int fds[VICTIMS_MAX];
 
 	for (int i = 0; i < npids; i++) {
-		int fd = kill_one(instance, pids[i]);
-
-		if (fd >= 0)
-			fds[nfds++] =
-			    (struct pollfd){ .fd = fd, .events = POLLIN };
+		fds[i] = process_open_pidfd(pids[i]);
+		if (is_victim(instance, find_server(instance), pids[i]))
+			(void)process_signal(fds[i], pids[i], SIGKILL);
+		else
+			file_close(&fds[i]);
 	}
-	until = moment_after(
-	    moment_now(), nfds > 0 ? LOOK_AGAIN_MS : LOOK_AGAIN_BLIND_MS);
-	until = moment_earlier(until, deadline);
-	if (nfds > 0)
-		await_deaths(fds, nfds, until);
-	else
-		(void)poll(NULL, 0, (int)moment_left_ms(until, moment_now()));
-	for (int i = 0; i < nfds; i++)
-		if (fds[i].fd >= 0)
-			close(fds[i].fd);
+	soon = moment_earlier(
+	    deadline, moment_after(moment_now(), LOOK_AGAIN_BLIND_MS));
+	later =
+	    moment_earlier(deadline, moment_after(moment_now(), LOOK_AGAIN_MS));
+	for (int i = 0; i < npids; i++) {
+		(void)poll(&(struct pollfd){ fds[i], POLLIN, 0 }, 1,
+		    (int)moment_left_ms(
+			fds[i] < 0 ? soon : later, moment_now()));
+		file_close(&fds[i]);
+	}
 }
 
 bool
@@ -635,18 +320,51 @@ process_kill_all(
 bool
 process_signal_server(const struct instance *instance, int number)
 {
-	bool is_sent = false;
+	SCOPED_FD fd = -1;
 	pid_t pid;
-	int fd;
 
 	if (process_find(instance, &pid) != PROCESS_RUNNING)
 		return false;
 	fd = process_watch(pid);
 	/* Check the process again now that the descriptor is open, because its
 	 * pid cannot be reused from here on. */
-	if (fd >= 0 && process_is_of(instance, pid))
-		is_sent = process_signal(fd, pid, number);
-	if (fd >= 0)
-		close(fd);
-	return is_sent;
+	return fd >= 0 && process_is_of(instance, pid) &&
+	       process_signal(fd, pid, number);
+}
+
+static bool
+read_occupant(
+    pid_t pid, const char *datadir, uid_t wanted, struct occupant *ret_occupant)
+{
+	struct proc_status status;
+	char cwd[PATH_MAX];
+
+	if (!file_read_link(PROC_PATH(pid, "cwd"), cwd) ||
+	    strcmp(cwd, datadir) != 0 || !proc_status_read(pid, &status) ||
+	    status.uid == 0 || (wanted != 0 && wanted != status.uid))
+		return false;
+	*ret_occupant = (struct occupant){ pid, status.uid, status.gid, "" };
+	if (!server_environment_get(
+		pid, "USER", ret_occupant->user, sizeof(ret_occupant->user)))
+		(void)server_environment_get(pid, "LOGNAME", ret_occupant->user,
+		    sizeof(ret_occupant->user));
+	return true;
+}
+
+bool
+process_find_occupant(
+    const char *datadir, uid_t uid, struct occupant *ret_occupant)
+{
+	static struct instance owner;
+	struct pid_file file;
+
+	if (owner_find(datadir, &owner) &&
+	    server_pid_file_read(&owner, &file) &&
+	    read_occupant(file.pid, datadir, uid, ret_occupant))
+		return true;
+	PROC_EACH (process)
+		if (read_occupant(process.number, datadir, uid, ret_occupant) &&
+		    !proc_has_terminal(process.number))
+			return true;
+	return false;
 }

@@ -62,26 +62,6 @@ bool process_is_of(const struct instance *instance, pid_t pid);
  */
 bool process_is_stuck(pid_t pid);
 
-/* Returns true if matches() returns true for any thread of the process; false
- * if the process does not exist. */
-bool process_any_thread(pid_t pid,
-    bool (*matches)(pid_t thread, const void *context), const void *context);
-
-/* Returns the process's first thread of this name, or 0. */
-pid_t process_find_thread(pid_t pid, const char *name);
-
-/*
- * Returns a descriptor that becomes readable when the process exits; the caller
- * closes it. Returns -1 and sets errno on failure, ESRCH if there is no such
- * process. Before Linux 5.3 the descriptor is that of a helper process
- * that reports the exit 10 ms late.
- */
-int process_watch(pid_t pid);
-
-/* Sends a signal to the process that fd watches, never to a later process with
- * the same pid. */
-bool process_signal(int fd, pid_t pid, int number);
-
 /*
  * process_find_servers() lists the instance's processes that may be a server,
  * judged by the name of their program. It returns their number, or -1 if /proc
@@ -105,5 +85,28 @@ bool process_kill_all(
  * if no server runs.
  */
 bool process_signal_server(const struct instance *instance, int number);
+
+/*
+ * process_find_occupant() finds the process that runs in a data directory, even
+ * if the directory's owner has changed.
+ *
+ * It may scan all of /proc, which takes some milliseconds, so use it only if
+ * the instance cannot be opened from its files.
+ */
+
+struct occupant {
+	pid_t pid;
+	uid_t uid;
+	gid_t gid;
+	char user[64]; /* USER or LOGNAME of its environment, or "" */
+};
+
+/*
+ * Finds a process that has datadir as its working directory, belongs to uid (0:
+ * any user but root), and has no terminal. Prefers the process in
+ * postmaster.pid. Returns false if there is none.
+ */
+bool process_find_occupant(
+    const char *datadir, uid_t uid, struct occupant *ret_occupant);
 
 #endif

@@ -2,13 +2,15 @@
 #include "gauss/programs/server_environment.h"
 
 #include <ctype.h>
-#include <dirent.h>
+#include <glob.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "gauss/files/small_file.h"
+#include "lib/file.h"
+#include "lib/proc_table.h"
 #include "lib/text.h"
 
 #define FILE_MAX  65536
@@ -20,21 +22,15 @@
 static const char *
 skip_blanks(const char *p)
 {
-	while (*p == ' ' || *p == '\t')
-		p++;
-	return p;
+	return p + strspn(p, " \t");
 }
 
 static size_t
 name_length(const char *p)
 {
-	size_t n = 0;
+	const size_t n = strspn(p, TEXT_ALNUM "_");
 
-	if (isdigit((unsigned char)*p))
-		return 0;
-	while (isalnum((unsigned char)p[n]) || p[n] == '_')
-		n++;
-	return n < SHELL_NAME_MAX ? n : 0;
+	return n < SHELL_NAME_MAX && !isdigit((unsigned char)*p) ? n : 0;
 }
 
 static struct shell_variable *
@@ -70,13 +66,10 @@ set_variable(
 static bool
 append_value(char *value, const char *text, size_t n)
 {
-	size_t length = strlen(value);
+	const size_t length = strlen(value);
 
-	if (length + n >= SHELL_VALUE_MAX)
-		return false;
-	memcpy(value + length, text, n);
-	value[length + n] = '\0';
-	return true;
+	return text_copy_part(
+	    value + length, SHELL_VALUE_MAX - length, text, n);
 }
 
 /* Expands a variable. p is the position after the dollar sign; returns NULL for
@@ -228,29 +221,6 @@ read_more(struct shell_file *file, const char *path, unsigned depth)
 	return true;
 }
 
-/* Reads the file and the files that it sources. home is the value of ~ and
- * $HOME. */
-static bool
-shell_file_read(const char *path, const char *home, struct shell_file *ret_file)
-{
-	ret_file->nvariables = 0;
-	ret_file->nfiles = 0;
-	if (strlen(home) < SHELL_VALUE_MAX)
-		set_variable(ret_file, "HOME", 4, home);
-	return read_more(ret_file, path, 1);
-}
-
-/* Returns NULL if the variable is not set or its value is unknown. */
-static const char *
-shell_file_value(const struct shell_file *file, const char *name)
-{
-	const struct shell_variable *variable =
-	    find_variable(file, name, strlen(name));
-
-	return variable != NULL && variable->value[0] != '\0' ? variable->value
-							      : NULL;
-}
-
 #define PROC_MAX 65536
 
 /* Variables that gs_ctl or the server reads, except for those set by
@@ -272,15 +242,6 @@ static const char *const names[] = {
 #define NNAMES (sizeof(names) / sizeof(names[0]))
 _Static_assert(NNAMES <= SERVER_ENVIRONMENT_COUNT, "room for all");
 
-static ssize_t
-read_proc(pid_t pid, char text[PROC_MAX])
-{
-	char directory[32];
-
-	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
-	return small_file_read(directory, "environ", text, PROC_MAX);
-}
-
 /* Returns the value of a variable, or NULL. text consists of NUL-terminated
  * entries. */
 static const char *
@@ -300,14 +261,12 @@ server_environment_get(
     pid_t pid, const char *name, char *ret_value, size_t size)
 {
 	static char text[PROC_MAX];
-	ssize_t n = read_proc(pid, text);
+	ssize_t n = file_read(PROC_PATH(pid, "environ"), text, sizeof(text));
 	const char *value = n > 0 ? find_value(text, (size_t)n, name) : NULL;
 
 	ret_value[0] = '\0';
-	if (value == NULL || strlen(value) >= size)
-		return false;
-	strcpy(ret_value, value);
-	return true;
+	return value != NULL &&
+	       text_copy_part(ret_value, size, value, strlen(value));
 }
 
 /* Appends the variable only if it fits completely, because a truncated path
@@ -328,7 +287,7 @@ bool
 server_environment_of(pid_t pid, struct server_environment *ret_environment)
 {
 	static char text[PROC_MAX];
-	ssize_t n = read_proc(pid, text);
+	ssize_t n = file_read(PROC_PATH(pid, "environ"), text, sizeof(text));
 
 	ret_environment->text[0] = '\0';
 	for (size_t i = 0; n > 0 && i < NNAMES; i++) {
@@ -340,26 +299,36 @@ server_environment_of(pid_t pid, struct server_environment *ret_environment)
 	return n > 0;
 }
 
+/* Returns "" if the variable is not set or its value is unknown. */
+static const char *
+value_of(const struct shell_file *file, const char *name)
+{
+	const struct shell_variable *variable =
+	    find_variable(file, name, strlen(name));
+
+	return variable != NULL ? variable->value : "";
+}
+
 bool
 server_environment_read(const char *path, const char *home,
     struct server_environment *ret_environment, char *ret_gausshome,
     size_t size)
 {
 	static struct shell_file file;
-	const char *value;
+	const char *gausshome;
 
 	ret_environment->text[0] = '\0';
 	ret_gausshome[0] = '\0';
-	if (!shell_file_read(path, home, &file))
+	file.nvariables = file.nfiles = 0;
+	if (strlen(home) < SHELL_VALUE_MAX)
+		set_variable(&file, "HOME", strlen("HOME"), home);
+	if (!read_more(&file, path, 1))
 		return false;
-	value = shell_file_value(&file, "GAUSSHOME");
-	if (value != NULL && strlen(value) < size)
-		strcpy(ret_gausshome, value);
-	for (size_t i = 0; i < NNAMES; i++) {
-		value = shell_file_value(&file, names[i]);
-		if (value != NULL)
-			put_variable(ret_environment, names[i], value);
-	}
+	gausshome = value_of(&file, "GAUSSHOME");
+	(void)text_copy_part(ret_gausshome, size, gausshome, strlen(gausshome));
+	for (size_t i = 0; i < NNAMES; i++)
+		put_variable(
+		    ret_environment, names[i], value_of(&file, names[i]));
 	return true;
 }
 
@@ -367,23 +336,11 @@ bool
 server_environment_value(const struct server_environment *environment,
     const char *name, char *ret_value, size_t size)
 {
-	size_t n = strlen(name);
-	const char *rest = environment->text;
-	struct text_line line;
-
-	ret_value[0] = '\0';
-	while (text_next_line(&rest, &line))
-		if (strncmp(line.at, name, n) == 0 && line.at[n] == '=' &&
-		    line.length - n - 1 < size) {
-			memcpy(ret_value, line.at + n + 1, line.length - n - 1);
-			ret_value[line.length - n - 1] = '\0';
-			return true;
-		}
-	return false;
+	return text_find_value(
+	    environment->text, PATH_OF("%s=", name), ret_value, size);
 }
 
 #define DIRECTORY "/etc/security"
-#define FILE_MAX  65536
 #define WORD_MAX  128
 
 static const struct {
@@ -451,8 +408,7 @@ parse_number(const char *text, uint64_t unit, uint64_t *ret_number)
 	char *end;
 	unsigned long long number = strtoull(text, &end, 10);
 
-	if (strcmp(text, "unlimited") == 0 || strcmp(text, "infinity") == 0 ||
-	    strcmp(text, "-1") == 0) {
+	if (text_has_word("unlimited infinity -1", text)) {
 		*ret_number = LOGIN_UNLIMITED;
 		return true;
 	}
@@ -501,45 +457,24 @@ server_limits_parse(const char *text, const struct login_user *user,
 	char copy[4 * WORD_MAX];
 	struct text_line line;
 
-	while (text_next_line(&text, &line)) {
-		snprintf(copy, sizeof(copy), "%.*s",
-		    line.length < sizeof(copy) ? (int)line.length : 0, line.at);
-		parse_line(copy, user, limits);
-	}
-}
-
-static int
-is_conf(const struct dirent *entry)
-{
-	const char *dot = strrchr(entry->d_name, '.');
-
-	return dot != NULL && strcmp(dot, ".conf") == 0;
-}
-
-static void
-read_file(const char *directory, const char *name,
-    const struct login_user *user, struct login_limits *limits)
-{
-	static char text[FILE_MAX];
-
-	if (small_file_read(directory, name, text, sizeof(text)) > 0)
-		server_limits_parse(text, user, limits);
+	while (text_next_line(&text, &line))
+		if (text_copy_part(copy, sizeof(copy), line.at, line.length))
+			parse_line(copy, user, limits);
 }
 
 void
 server_limits_read(
     const struct login_user *user, struct login_limits *ret_limits)
 {
-	struct dirent **entries = NULL;
-	int n;
+	static char text[FILE_MAX];
+	glob_t files = { 0 };
 
 	memset(ret_limits, 0, sizeof(*ret_limits));
-	read_file(DIRECTORY, "limits.conf", user, ret_limits);
-	n = scandir(DIRECTORY "/limits.d", &entries, is_conf, alphasort);
-	for (int i = 0; i < n; i++) {
-		read_file(DIRECTORY "/limits.d", entries[i]->d_name, user,
-		    ret_limits);
-		free(entries[i]);
-	}
-	free(entries);
+	(void)glob(DIRECTORY "/{limits.conf,limits.d/*.conf}", GLOB_BRACE, NULL,
+	    &files);
+	for (size_t i = 0; i < files.gl_pathc; i++)
+		if (small_file_read("", files.gl_pathv[i], text, sizeof(text)) >
+		    0)
+			server_limits_parse(text, user, ret_limits);
+	globfree(&files);
 }

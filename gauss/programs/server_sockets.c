@@ -2,7 +2,6 @@
 #include "gauss/programs/server_sockets.h"
 
 #include <arpa/inet.h>
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdint.h>
@@ -17,8 +16,10 @@
 
 #include "gauss/files/server_files.h"
 #include "gauss/instance.h"
-#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
+#include "lib/file.h"
+#include "lib/proc_table.h"
+#include "lib/process_watch.h"
 #include "lib/sock_diag.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -38,34 +39,12 @@
 static bool
 holds(int pid, unsigned long inode)
 {
-	char path[32], wanted[48], link[48];
-	const struct dirent *entry;
-	bool found = false;
-	DIR *directory;
+	SCOPED_LISTING fd = file_list(PROC_PATH(pid, "fd"));
 
-	snprintf(path, sizeof(path), "/proc/%d/fd", pid);
-	snprintf(wanted, sizeof(wanted), "socket:[%lu]", inode);
-	directory = opendir(path);
-	if (directory == NULL)
-		return errno == EACCES;
-	while (!found && (entry = readdir(directory)) != NULL) {
-		ssize_t n = readlinkat(
-		    dirfd(directory), entry->d_name, link, sizeof(link) - 1);
-
-		link[n > 0 ? n : 0] = '\0';
-		found = strcmp(link, wanted) == 0;
-	}
-	closedir(directory);
-	return found;
-}
-
-static FILE *
-open_table(int pid, const char *name)
-{
-	char path[48];
-
-	snprintf(path, sizeof(path), "/proc/%d/net/%s", pid, name);
-	return fopen(path, "re");
+	while (file_list_next_number(&fd))
+		if (proc_socket_inode(pid, fd.number) == inode)
+			return true;
+	return fd.error == EACCES;
 }
 
 /* Parses an address from /proc/PID/net/tcp. Each group of eight digits is a
@@ -89,34 +68,48 @@ parse_address(const char *digits, struct server_address *ret_address)
 		   sizeof(ret_address->host)) != NULL;
 }
 
-/* Adds the TCP sockets at which the server listens. Stops at the first socket
- * that is not listening, because the kernel lists listening sockets first. */
+struct tcp_listener {
+	char digits[33]; /* of its address */
+	unsigned port, uid;
+	unsigned long inode;
+};
+
+/* Reads the next listening socket from a table such as /proc/net/tcp, which
+ * lists them first. At the end it closes the table and returns false. */
+static bool
+next_listener(FILE *table, struct tcp_listener *ret_listener)
+{
+	unsigned state = TCP_LISTENS;
+	char line[512];
+
+	if (table == NULL)
+		return false;
+	while (state == TCP_LISTENS && fgets(line, sizeof(line), table) != NULL)
+		if (sscanf(line,
+			"%*d: %32[0-9A-F]:%x %*s %x %*s %*s %*s %u %*u %lu",
+			ret_listener->digits, &ret_listener->port, &state,
+			&ret_listener->uid, &ret_listener->inode) == 5 &&
+		    state == TCP_LISTENS)
+			return true;
+	fclose(table);
+	return false;
+}
+
+/* Adds the TCP sockets at which the server listens. */
 static void
 find_tcp(const struct instance *instance, int pid, const char *name,
     struct server_sockets *sockets)
 {
-	FILE *table = open_table(pid, name);
-	char line[512], digits[33];
-	unsigned port, state = TCP_LISTENS;
-	unsigned long inode;
+	FILE *table = fopen(PROC_PATH(pid, name), "re");
+	struct tcp_listener found;
 
-	while (table != NULL && state == TCP_LISTENS &&
-	       sockets->ntcp < SERVER_SOCKETS_MAX &&
-	       fgets(line, sizeof(line), table) != NULL) {
-		struct server_address *address = &sockets->tcp[sockets->ntcp];
-
-		if (sscanf(line,
-			"%*d: %32[0-9A-F]:%x %*s %x %*s %*s %*s %*u %*u %lu",
-			digits, &port, &state, &inode) != 4 ||
-		    state != TCP_LISTENS ||
-		    (port != instance->port && port != instance->port + 1) ||
-		    !parse_address(digits, address) || !holds(pid, inode))
-			continue;
-		address->port = port;
-		sockets->ntcp++;
-	}
-	if (table != NULL)
-		fclose(table);
+	while (next_listener(table, &found))
+		if (sockets->ntcp < SERVER_SOCKETS_MAX &&
+		    (found.port == instance->port ||
+			found.port == instance->port + 1) &&
+		    parse_address(found.digits, &sockets->tcp[sockets->ntcp]) &&
+		    holds(pid, found.inode))
+			sockets->tcp[sockets->ntcp++].port = found.port;
 }
 
 static void
@@ -133,7 +126,7 @@ name_socket(const struct instance *instance, char ret_path[PATH_MAX])
 static bool
 is_bound(int pid, const char *path)
 {
-	FILE *table = open_table(pid, "unix");
+	FILE *table = fopen(PROC_PATH(pid, "net/unix"), "re");
 	char line[TABLE_LINE_MAX];
 	bool found = false;
 
@@ -154,19 +147,6 @@ is_bound(int pid, const char *path)
 	return found;
 }
 
-/* Finds the sockets of the process in the kernel's tables. */
-static void
-find_in_kernel(const struct instance *instance, int pid,
-    struct server_sockets *ret_sockets)
-{
-	ret_sockets->ntcp = 0;
-	find_tcp(instance, pid, "tcp", ret_sockets);
-	find_tcp(instance, pid, "tcp6", ret_sockets);
-	name_socket(instance, ret_sockets->path);
-	if (!is_bound(pid, ret_sockets->path))
-		ret_sockets->path[0] = '\0';
-}
-
 bool
 server_sockets_are_lost(
     const struct instance *instance, struct server_sockets *ret_sockets)
@@ -181,7 +161,11 @@ server_sockets_are_lost(
 	if (!server_pid_file_read(instance, &file) ||
 	    !process_is_of(instance, file.pid))
 		return false;
-	find_in_kernel(instance, file.pid, ret_sockets);
+	ret_sockets->ntcp = 0;
+	find_tcp(instance, file.pid, "net/tcp", ret_sockets);
+	find_tcp(instance, file.pid, "net/tcp6", ret_sockets);
+	if (!is_bound(file.pid, ret_sockets->path))
+		ret_sockets->path[0] = '\0';
 	return ret_sockets->path[0] != '\0';
 }
 
@@ -189,23 +173,6 @@ server_sockets_are_lost(
 #define NPORTS 2
 
 #define NAME_MAX_BYTES 32
-
-/* Opens a directory like /tmp: root's, sticky, and writable for all. Returns -1
- * for any other. */
-static int
-open_shared(const char *path)
-{
-	int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	struct stat st;
-
-	if (fd < 0)
-		return -1;
-	if (fstat(fd, &st) == 0 && st.st_uid == 0 &&
-	    (st.st_mode & S_ISVTX) != 0 && (st.st_mode & S_IWOTH) != 0)
-		return fd;
-	close(fd);
-	return -1;
-}
 
 static bool
 is_foreign(const struct instance *instance, int directory, const char *name,
@@ -226,17 +193,14 @@ static bool
 is_served(int directory, const char *name)
 {
 	struct sockaddr_un address = { .sun_family = AF_UNIX };
-	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-	bool is_free;
+	SCOPED_FD fd =
+	    socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 
 	snprintf(address.sun_path, sizeof(address.sun_path),
 	    "/proc/self/fd/%d/%s", directory, name);
-	is_free = connect(fd, (const struct sockaddr *)&address,
-		      sizeof(address)) != 0 &&
-		  (errno == ECONNREFUSED || errno == ENOENT);
-	if (fd >= 0)
-		close(fd);
-	return !is_free;
+	return connect(fd, (const struct sockaddr *)&address,
+		   sizeof(address)) == 0 ||
+	       (errno != ECONNREFUSED && errno != ENOENT);
 }
 
 /*
@@ -247,18 +211,12 @@ is_served(int directory, const char *name)
 static bool
 is_held(int directory, const char *lock, uid_t uid)
 {
-	char text[32] = "", path[48];
-	int fd = openat(
+	SCOPED_FD fd = openat(
 	    directory, lock, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
-	struct stat st;
-	ssize_t n;
+	char text[32] = "";
 
-	if (fd < 0)
-		return false;
-	n = read(fd, text, sizeof(text) - 1);
-	close(fd);
-	snprintf(path, sizeof(path), "/proc/%ld", strtol(text, NULL, 10));
-	return n > 0 && stat(path, &st) == 0 && st.st_uid == uid;
+	return fd >= 0 && read(fd, text, sizeof(text) - 1) > 0 &&
+	       proc_belongs_to(atoi(text), uid);
 }
 
 /*
@@ -268,14 +226,10 @@ is_held(int directory, const char *lock, uid_t uid)
 static bool
 remove_foreign(int directory, const char *name)
 {
-	char aside[NAME_MAX_BYTES + 16];
-
-	if (unlinkat(directory, name, 0) == 0 ||
-	    unlinkat(directory, name, AT_REMOVEDIR) == 0)
-		return true;
-	snprintf(aside, sizeof(aside), "%.*s.%d", NAME_MAX_BYTES, name,
-	    (int)getpid());
-	return renameat(directory, name, directory, aside) == 0;
+	return unlinkat(directory, name, 0) == 0 ||
+	       unlinkat(directory, name, AT_REMOVEDIR) == 0 ||
+	       renameat(directory, name, directory,
+		   PATH_OF("%s.%d", name, (int)getpid())) == 0;
 }
 
 static unsigned
@@ -305,42 +259,32 @@ unsigned
 server_sockets_remove_foreign(
     const struct instance *instance, struct why *ret_kept)
 {
-	int directory = open_shared(instance->socket_dir);
+	SCOPED_FD directory = file_open_dir(instance->socket_dir);
 	unsigned n = 0;
+	struct stat st;
 
 	ret_kept->text[0] = '\0';
-	if (directory < 0)
+	/* The directory must be like /tmp: root's, sticky, and writable for
+	 * all. */
+	if (directory < 0 || fstat(directory, &st) != 0 || st.st_uid != 0 ||
+	    (st.st_mode & S_ISVTX) == 0 || (st.st_mode & S_IWOTH) == 0)
 		return 0;
 	for (unsigned i = 0; i < NPORTS; i++)
 		n += remove_of_port(
 		    instance, directory, instance->port + i, ret_kept);
-	close(directory);
 	return n;
 }
 
-/*
- * Returns true if another user listens at one of the n ports from `first` on.
- * Reads the kernel's table only up to the first socket that is not listening,
- * because listening sockets come first.
- */
 static bool
 has_other(const char *path, unsigned first, unsigned n, uid_t user)
 {
 	FILE *table = fopen(path, "re");
-	unsigned port, state = TCP_LISTENS, uid;
+	struct tcp_listener found;
 	bool is_found = false;
-	char line[512];
 
-	if (table == NULL)
-		return false;
-	while (!is_found && state == TCP_LISTENS &&
-	       fgets(line, sizeof(line), table) != NULL)
-		is_found =
-		    sscanf(line, "%*d: %*[0-9A-F]:%x %*s %x %*s %*s %*s %u",
-			&port, &state, &uid) == 3 &&
-		    state == TCP_LISTENS && port >= first && port < first + n &&
-		    uid != user;
-	fclose(table);
+	while (next_listener(table, &found))
+		is_found |= found.port >= first && found.port < first + n &&
+			    found.uid != user;
 	return is_found;
 }
 
@@ -369,61 +313,33 @@ struct unclosed {
 static bool
 shut_down(int process_fd, int number)
 {
-	int fd = (int)syscall(SYS_pidfd_getfd, process_fd, number, 0);
+	SCOPED_FD fd = (int)syscall(SYS_pidfd_getfd, process_fd, number, 0);
 
-	if (fd < 0)
-		return false;
-	(void)shutdown(fd, SHUT_RDWR);
-	close(fd);
-	return true;
+	if (fd >= 0)
+		(void)shutdown(fd, SHUT_RDWR);
+	return fd >= 0;
 }
 
 /*
  * Shuts down the sockets that a thread has open, except the standard streams,
- * which other programs may share. Returns false if the thread has already
- * released its descriptors.
+ * which other programs may share. Returns false if it has none, because it may
+ * already have released its descriptors.
  */
 static bool
 close_sockets_of(pid_t thread, int process_fd, struct unclosed *unclosed)
 {
-	const struct dirent *entry;
-	char path[32], link[48];
 	bool has_any = false;
-	DIR *directory;
 
-	snprintf(path, sizeof(path), "/proc/%d/fd", (int)thread);
-	directory = opendir(path);
-	if (directory == NULL)
-		return false;
-	while ((entry = readdir(directory)) != NULL) {
-		ssize_t n = readlinkat(
-		    dirfd(directory), entry->d_name, link, sizeof(link) - 1);
-		int number = atoi(entry->d_name);
-		unsigned inode;
+	PROC_EACH_FD (fd, thread) {
+		const uint32_t inode = proc_socket_inode(thread, fd.number);
 
-		link[n > 0 ? n : 0] = '\0';
-		has_any |= n > 0;
-		if (number > STDERR_FILENO &&
-		    sscanf(link, "socket:[%u]", &inode) == 1 &&
-		    !shut_down(process_fd, number) &&
+		has_any |= inode != 0;
+		if (fd.number > STDERR_FILENO && inode != 0 &&
+		    !shut_down(process_fd, fd.number) &&
 		    unclosed->n < UNCLOSED_MAX)
 			unclosed->inodes[unclosed->n++] = inode;
 	}
-	closedir(directory);
 	return has_any;
-}
-
-struct closing {
-	int process_fd;
-	struct unclosed *unclosed;
-};
-
-static bool
-close_by_thread(pid_t thread, const void *context)
-{
-	const struct closing *closing = context;
-
-	return close_sockets_of(thread, closing->process_fd, closing->unclosed);
 }
 
 void
@@ -436,21 +352,20 @@ server_sockets_close(
 
 	unclosed.n = 0;
 	for (int i = 0; i < npids; i++) {
-		struct closing closing = { process_watch(pids[i]), &unclosed };
+		SCOPED_FD fd = process_watch(pids[i]);
 		struct proc_stat stat;
 
-		if (closing.process_fd < 0)
-			continue;
 		/*
 		 * Check again that the process belongs to the dead server,
 		 * because a new server may have started meanwhile.
 		 */
-		if (process_is_of(instance, pids[i]) &&
-		    proc_stat_read(pids[i], &stat) &&
-		    (pids[i] == server || stat.parent == server))
-			(void)process_any_thread(
-			    pids[i], close_by_thread, &closing);
-		close(closing.process_fd);
+		if (fd < 0 || !process_is_of(instance, pids[i]) ||
+		    !proc_stat_read(pids[i], &stat) ||
+		    (pids[i] != server && stat.parent != server))
+			continue;
+		PROC_EACH_THREAD (thread, pids[i])
+			if (close_sockets_of(thread.number, fd, &unclosed))
+				break;
 	}
 	if (unclosed.n > 0)
 		(void)sock_diag_reset_inodes(

@@ -9,6 +9,7 @@
 #include "gauss/instance.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/file.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -170,14 +171,12 @@ server_start_alone(const struct instance *instance, const char *log,
 {
 	const struct server_ports ports = { .closure = SERVER_WITHOUT_TCP,
 		.instance = instance };
-	char program[OWNER_RUN_PROGRAM_MAX], path[PATH_MAX + NAME_MAX],
-	    timeout[16];
+	char program[OWNER_RUN_PROGRAM_MAX];
 	const char *argv[] = { "gs_ctl", "start", "-D", instance->datadir, "-l",
-		path, "-t", timeout, NULL };
+		PATH_OF("%s/%s", instance->datadir, log), "-t",
+		PATH_OF("%u", wait_s), NULL };
 	struct run command;
 
-	snprintf(path, sizeof(path), "%s/%s", instance->datadir, log);
-	snprintf(timeout, sizeof(timeout), "%u", wait_s);
 	owner_run_prepare(instance, argv,
 	    moment_after(moment_now(), (int64_t)(wait_s + GRACE_S) * 1000),
 	    program, &command);

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/programs/server_stop.h"
 
-#include <poll.h>
 #include <signal.h>
 
 #include "gauss/instance.h"
-#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/shutdown.h"
 #include "gauss/sessions/session.h"
+#include "lib/await.h"
+#include "lib/proc_table.h"
 #include "lib/why.h"
 
 #define POLL_MS       50
@@ -48,11 +48,9 @@ await_exit(const struct instance *instance, int64_t ms)
 {
 	const struct moment deadline = moment_after(moment_now(), ms);
 
-	while (server_stop_is_needed(instance)) {
-		if (moment_left_ms(deadline, moment_now()) == 0)
+	while (server_stop_is_needed(instance))
+		if (!await_again(deadline, POLL_MS))
 			return false;
-		(void)poll(NULL, 0, POLL_MS);
-	}
 	return true;
 }
 
@@ -79,15 +77,6 @@ write_checkpoint(const struct instance *instance)
 	session_close(session);
 }
 
-static bool
-is_runnable(pid_t thread, const void *context)
-{
-	struct proc_stat stat;
-
-	(void)context;
-	return proc_stat_read(thread, &stat) && stat.state == 'R';
-}
-
 /* Waits until no thread is runnable: a thread that sleeps has finished
  * starting, and will not miss the shutdown request. */
 static void
@@ -95,21 +84,11 @@ await_threads(pid_t postmaster)
 {
 	const struct moment deadline = moment_after(moment_now(), SETTLE_MS);
 
-	while (process_any_thread(postmaster, is_runnable, NULL) &&
-	       moment_left_ms(deadline, moment_now()) > 0)
-		(void)poll(NULL, 0, POLL_MS);
+	while (proc_has_thread_in(postmaster, "R"))
+		if (!await_again(deadline, POLL_MS))
+			break;
 	(void)shutdown_await_moment(
 	    postmaster, moment_after(moment_now(), SETTLE_MS));
-}
-
-static bool
-is_working(pid_t thread, const void *context)
-{
-	struct proc_stat stat;
-
-	(void)context;
-	return proc_stat_read(thread, &stat) &&
-	       (stat.state == 'R' || stat.state == 'D');
 }
 
 /*
@@ -124,7 +103,7 @@ await_shutdown(const struct instance *instance, pid_t postmaster)
 	int64_t idle_ms = 0;
 
 	while (!await_exit(instance, POLL_MS)) {
-		if (!process_any_thread(postmaster, is_working, NULL))
+		if (!proc_has_thread_in(postmaster, "RD"))
 			idle_ms += POLL_MS;
 		if (idle_ms >= FAST_MS ||
 		    moment_left_ms(deadline, moment_now()) == 0)

@@ -2,79 +2,46 @@
 #include "gauss/programs/shutdown.h"
 
 #include <errno.h>
-#include <limits.h>
 #include <poll.h>
 #include <stddef.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "gauss/files/server_files.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_process.h"
-#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
+#include "lib/proc_table.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
+static const char *const states[] = {
+	[CONTROL_UNKNOWN] = "unknown",
+	[CONTROL_STARTING_UP] = "starting up",
+	[CONTROL_SHUT_DOWN] = "shut down",
+	[CONTROL_SHUT_DOWN_IN_RECOVERY] = "shut down in recovery",
+	[CONTROL_SHUTTING_DOWN] = "shutting down",
+	[CONTROL_IN_CRASH_RECOVERY] = "in crash recovery",
+	[CONTROL_IN_ARCHIVE_RECOVERY] = "in archive recovery",
+	[CONTROL_IN_PRODUCTION] = "in production",
+};
+
+#define VALUE_MAX 128
+
+/* Returns the value in the line with this label, without its padding, or "". */
+static const char *
+find_value(const char *output, const char *label, char text[VALUE_MAX])
+{
+	(void)text_find_value(output, label, text, VALUE_MAX);
+	text[strcspn(text, "\r")] = '\0';
+	return text + strspn(text, " \t");
+}
+
 const char *
 shutdown_control_state_text(enum control_state state)
 {
-	switch (state) {
-	case CONTROL_STARTING_UP:
-		return "starting up";
-	case CONTROL_SHUT_DOWN:
-		return "shut down";
-	case CONTROL_SHUT_DOWN_IN_RECOVERY:
-		return "shut down in recovery";
-	case CONTROL_SHUTTING_DOWN:
-		return "shutting down";
-	case CONTROL_IN_CRASH_RECOVERY:
-		return "in crash recovery";
-	case CONTROL_IN_ARCHIVE_RECOVERY:
-		return "in archive recovery";
-	case CONTROL_IN_PRODUCTION:
-		return "in production";
-	case CONTROL_UNKNOWN:
-		break;
-	}
-	return "unknown";
-}
-
-static enum control_state
-state_of(const char *text)
-{
-	for (int i = CONTROL_STARTING_UP; i <= CONTROL_IN_PRODUCTION; i++)
-		if (strcmp(text, shutdown_control_state_text(
-				     (enum control_state)i)) == 0)
-			return (enum control_state)i;
-	return CONTROL_UNKNOWN;
-}
-
-/* Copies the text after "label:"; returns false if no line has the label. */
-static bool
-find_value(const char *output, const char *label, char *ret_text, size_t size)
-{
-	size_t n = strlen(label);
-	struct text_line line;
-
-	while (text_next_line(&output, &line))
-		if (line.length > n && strncmp(line.at, label, n) == 0 &&
-		    line.at[n] == ':') {
-			const char *text = line.at + n + 1;
-			size_t length;
-
-			text += strspn(text, " \t");
-			length = strcspn(text, "\r\n");
-			if (length >= size)
-				return false;
-			memcpy(ret_text, text, length);
-			ret_text[length] = '\0';
-			return true;
-		}
-	return false;
+	return states[state];
 }
 
 static bool
@@ -90,26 +57,23 @@ parse_identifier(const char *text, uint64_t *ret_number)
 bool
 shutdown_control_parse(const char *output, struct control *ret_control)
 {
-	struct control control = { 0 };
-	char text[64];
+	struct control control = { .state = CONTROL_IN_PRODUCTION };
+	char text[VALUE_MAX];
+	const char *state = find_value(output, "Database cluster state:", text);
 
-	if (!find_value(output, "Database cluster state", text, sizeof(text)))
+	while (control.state != CONTROL_UNKNOWN &&
+	       strcmp(state, states[control.state]) != 0)
+		control.state--;
+	if (state[0] == '\0' ||
+	    !lsn_parse(find_value(output, "Latest checkpoint location:", text),
+		&control.checkpoint) ||
+	    !parse_identifier(
+		find_value(output, "Database system identifier:", text),
+		&control.system_identifier))
 		return false;
-	control.state = state_of(text);
-	if (!find_value(
-		output, "Latest checkpoint location", text, sizeof(text)) ||
-	    !lsn_parse(text, &control.checkpoint))
-		return false;
-	if (!find_value(
-		output, "Database system identifier", text, sizeof(text)) ||
-	    !parse_identifier(text, &control.system_identifier))
-		return false;
-	if (find_value(
-		output, "Minimum recovery ending location", text, sizeof(text)))
-		(void)lsn_parse(text, &control.minimum_recovery);
-	if (find_value(output, "Current max_locks_per_xact setting", text,
-		sizeof(text)))
-		control.locks = (unsigned)strtoul(text, NULL, 10);
+	control.locks = (unsigned)strtoul(
+	    find_value(output, "Current max_locks_per_xact setting:", text),
+	    NULL, 10);
 	*ret_control = control;
 	return true;
 }
@@ -156,7 +120,7 @@ stays_asleep(pid_t thread)
 bool
 shutdown_await_moment(pid_t postmaster, struct moment deadline)
 {
-	pid_t capturer = process_find_thread(postmaster, "txnsnapcapturer");
+	pid_t capturer = proc_find_thread(postmaster, "txnsnapcapturer");
 
 	if (capturer == 0)
 		return true;
@@ -169,22 +133,9 @@ shutdown_await_moment(pid_t postmaster, struct moment deadline)
 bool
 shutdown_may_lose(const char *thread)
 {
-	static const char *const names[] = { "gaussdb", "mogdb", "reaper",
-		"syslogger", "alarm", "heartbeat", "TPLlistener" };
-
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
-		if (strcmp(thread, names[i]) == 0)
-			return true;
-	return false;
-}
-
-static bool
-must_end(pid_t thread, const void *context)
-{
-	struct proc_stat stat;
-
-	(void)context;
-	return !proc_stat_read(thread, &stat) || !shutdown_may_lose(stat.name);
+	return text_has_word(
+	    "gaussdb mogdb reaper syslogger alarm heartbeat TPLlistener",
+	    thread);
 }
 
 /* Returns true if no thread is left that could still write or send data. Never
@@ -195,8 +146,13 @@ is_idle(pid_t postmaster)
 {
 	struct proc_stat stat;
 
-	return proc_stat_read(postmaster, &stat) && stat.nthreads > 1 &&
-	       !process_any_thread(postmaster, must_end, NULL);
+	if (!proc_stat_read(postmaster, &stat) || stat.nthreads <= 1)
+		return false;
+	PROC_EACH_THREAD (thread, postmaster)
+		if (!proc_stat_read(thread.number, &stat) ||
+		    !shutdown_may_lose(stat.name))
+			return false;
+	return true;
 }
 
 bool

@@ -41,10 +41,7 @@ enum control_state {
 
 struct control {
 	enum control_state state;
-	struct lsn checkpoint; /* position of the latest checkpoint */
-	/* The WAL position that recovery must reach before the data is
-	 * consistent; 0 if the data was never a standby's. */
-	struct lsn minimum_recovery;
+	struct lsn checkpoint;      /* position of the latest checkpoint */
 	uint64_t system_identifier; /* the same on all nodes of one database */
 	/* max_locks_per_transaction of the primary; 0 if unknown */
 	unsigned locks;

@@ -5,8 +5,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
+#include "lib/proc_table.h"
 
 struct startup_thread
 startup_thread_find(const struct instance *instance)
@@ -14,7 +14,7 @@ startup_thread_find(const struct instance *instance)
 	struct startup_thread thread = { 0 };
 
 	if (process_find(instance, &thread.server) == PROCESS_RUNNING)
-		thread.id = process_find_thread(thread.server, "startup");
+		thread.id = proc_find_thread(thread.server, "startup");
 	return thread;
 }
 
@@ -39,5 +39,5 @@ bool
 startup_thread_has_receiver(struct startup_thread thread)
 {
 	return thread.id != 0 &&
-	       process_find_thread(thread.server, "WALreceiver") != 0;
+	       proc_find_thread(thread.server, "WALreceiver") != 0;
 }

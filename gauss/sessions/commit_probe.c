@@ -7,8 +7,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "gauss/sessions/session.h"
+#include "lib/file.h"
 #include "lib/why.h"
 
 #define BETWEEN_MARKS_MS 100
@@ -59,13 +61,6 @@ commit_probe_mark(struct session *session, struct moment deadline,
 	return false;
 }
 
-static void
-pause_until(struct moment end, struct moment deadline)
-{
-	end = moment_earlier(end, deadline);
-	(void)poll(NULL, 0, (int)moment_left_ms(end, moment_now()));
-}
-
 bool
 commit_probe_write(struct session *session, struct moment deadline,
     struct lsn *ret_lsn, struct why *why)
@@ -74,7 +69,8 @@ commit_probe_write(struct session *session, struct moment deadline,
 
 	if (!commit_probe_mark(session, deadline, &lsn, why))
 		return false;
-	pause_until(moment_after(moment_now(), BETWEEN_MARKS_MS), deadline);
+	(void)poll(NULL, 0,
+	    (int)MIN(BETWEEN_MARKS_MS, moment_left_ms(deadline, moment_now())));
 	return commit_probe_mark(session, deadline, ret_lsn, why);
 }
 
@@ -138,16 +134,6 @@ watch_probe(struct session *session, struct session *probe, uint64_t id,
 	return true;
 }
 
-static void
-terminate_probe(struct session *session, uint64_t id, struct moment deadline)
-{
-	char sql[80];
-
-	snprintf(
-	    sql, sizeof(sql), "select pg_terminate_backend(%" PRIu64 ")", id);
-	(void)session_execute(session, deadline, sql, NULL);
-}
-
 bool
 commit_probe_probe(const struct instance *instance, struct session *session,
     struct moment deadline, bool *ret_waited, struct why *why)
@@ -170,7 +156,9 @@ commit_probe_probe(const struct instance *instance, struct session *session,
 	    session_send(probe, end, COMMIT, why) &&
 	    watch_probe(session, probe, id, end, ret_waited, why);
 	if (id != 0)
-		terminate_probe(session, id, deadline);
+		(void)session_execute(session, deadline,
+		    PATH_OF("select pg_terminate_backend(%" PRIu64 ")", id),
+		    NULL);
 	session_close(probe);
 	return done;
 }

@@ -2,14 +2,14 @@
 #include "gauss/sessions/drain.h"
 
 #include <inttypes.h>
-#include <poll.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "gauss/sessions/session.h"
+#include "gauss/sessions/session_value.h"
+#include "lib/await.h"
 
 #define SEGMENT_BYTES        (UINT64_C(16) << 20)
 #define SEGMENT_HEADER_BYTES 40
@@ -93,12 +93,6 @@ drain_end_clients(
 #define SENT_MS 3000
 #define LOOK_MS 20
 
-static bool
-parse_end_row(void *context, const char *const columns[])
-{
-	return columns[0] != NULL && lsn_parse(columns[0], context);
-}
-
 /*
  * Switches to a new WAL segment and returns its start, or 0 if the current
  * segment is nearly empty. pg_switch_xlog() returns the end of the old
@@ -107,13 +101,15 @@ parse_end_row(void *context, const char *const columns[])
 static struct lsn
 begin_segment(struct session *session, struct moment deadline)
 {
+	struct session_value value;
 	struct server_state state;
 	struct lsn end;
 
 	if (!session_state(session, deadline, &state, NULL) ||
 	    state.lsn.bytes % SEGMENT_BYTES < WORTH_BYTES ||
-	    !session_ask(session, deadline, "select pg_switch_xlog()", 1,
-		parse_end_row, &end, NULL))
+	    !session_ask_value(
+		session, deadline, "select pg_switch_xlog()", &value, NULL) ||
+	    !lsn_parse(value.text, &end))
 		return (struct lsn){ 0 };
 	return (struct lsn){ (end.bytes + SEGMENT_BYTES - 1) / SEGMENT_BYTES *
 			     SEGMENT_BYTES };
@@ -128,9 +124,9 @@ await_standbys(struct session *session, struct moment deadline, struct lsn end)
 	unsigned n = 0;
 
 	while (session_senders(session, until, senders, &n, NULL) &&
-	       !decide_sent(senders, n, end) &&
-	       moment_left_ms(until, moment_now()) > 0)
-		(void)poll(NULL, 0, LOOK_MS);
+	       !decide_sent(senders, n, end))
+		if (!await_again(until, LOOK_MS))
+			break;
 }
 
 bool

@@ -5,6 +5,7 @@
 
 #include "gauss/instance.h"
 #include "gauss/sessions/session_internal.h"
+#include "gauss/sessions/session_value.h"
 
 #define URGENT_PAUSE_MS 900
 
@@ -41,10 +42,13 @@ login_watch_begin(
 }
 
 static bool
-parse_count_row(void *has_none, const char *const columns[])
+counts_none(struct session *session, struct moment deadline, const char *sql)
 {
-	*(bool *)has_none = columns[0] != NULL && strcmp(columns[0], "0") == 0;
-	return true;
+	struct session_value count = { "" };
+
+	return session_ask_once(session, deadline, sql, 1, session_value_row,
+		   &count, NULL) &&
+	       strcmp(count.text, "0") == 0;
 }
 
 /* Returns true if no session waits for a lock on a catalog. Logins wait for
@@ -52,13 +56,9 @@ parse_count_row(void *has_none, const char *const columns[])
 static bool
 are_catalogs_free(struct session *session, struct moment deadline)
 {
-	bool has_none = false;
-
-	return session_ask_once(session, deadline,
-		   "select count(*) from pg_locks where not granted"
-		   " and (relation < 16384 or locktype = 'object')",
-		   1, parse_count_row, &has_none, NULL) &&
-	       has_none;
+	return counts_none(session, deadline,
+	    "select count(*) from pg_locks where not granted"
+	    " and (relation < 16384 or locktype = 'object')");
 }
 
 /* Returns true if clients have used up max_connections; the test login succeeds
@@ -67,16 +67,12 @@ are_catalogs_free(struct session *session, struct moment deadline)
 static bool
 are_connections_used_up(struct session *session, struct moment deadline)
 {
-	bool has_none = false;
-
-	return session_ask_once(session, deadline,
-		   "select greatest(0,"
-		   " current_setting('max_connections')::int - count(*))"
-		   " from pg_stat_get_activity(null) where client_port is not null"
-		   " and application_name <> 'cm_agent'"
-		   " and application_name not like 'WalSender%'",
-		   1, parse_count_row, &has_none, NULL) &&
-	       has_none;
+	return counts_none(session, deadline,
+	    "select greatest(0,"
+	    " current_setting('max_connections')::int - count(*))"
+	    " from pg_stat_get_activity(null) where client_port is not null"
+	    " and application_name <> 'cm_agent'"
+	    " and application_name not like 'WalSender%'");
 }
 
 void

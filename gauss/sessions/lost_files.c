@@ -13,7 +13,9 @@
 #include "gauss/instance.h"
 #include "gauss/log/log_line.h"
 #include "gauss/log/server_log.h"
-#include "gauss/sessions/session.h"
+#include "gauss/sessions/session_internal.h"
+#include "gauss/sessions/session_value.h"
+#include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -26,8 +28,6 @@
  */
 #define HINTS_MAX 8
 #define ASK_MS    2000
-#define NAME_CHARACTERS                                                        \
-	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_./-"
 
 static bool
 parse_name(const char *name, struct relation_file *file)
@@ -36,10 +36,10 @@ parse_name(const char *name, struct relation_file *file)
 	char *end;
 
 	if (strstr(name, "..") != NULL ||
-	    (fnmatch("base/[1-9]*/[1-9]*", name, FNM_PATHNAME) != 0 &&
-		fnmatch("global/[1-9]*", name, FNM_PATHNAME) != 0 &&
-		fnmatch("pg_tblspc/[1-9]*/PG_*/[1-9]*/[1-9]*", name,
-		    FNM_PATHNAME) != 0))
+	    !text_matches_any(name,
+		TEXT_LIST("base/[1-9]*/[1-9]*", "global/[1-9]*",
+		    "pg_tblspc/[1-9]*/PG_*/[1-9]*/[1-9]*"),
+		FNM_PATHNAME))
 		return false;
 	while (parent > name && parent[-1] != '/')
 		parent--;
@@ -54,7 +54,7 @@ bool
 lost_files_parse(const char *message, struct relation_file *ret_file)
 {
 	const char *quote = strchr(message, '"');
-	size_t n = quote == NULL ? 0 : strspn(quote + 1, NAME_CHARACTERS);
+	size_t n = quote == NULL ? 0 : strspn(quote + 1, TEXT_ALNUM "_./-");
 	const char *number = strpbrk(message, "0123456789");
 
 	memset(ret_file, 0, sizeof(*ret_file));
@@ -71,26 +71,16 @@ lost_files_parse(const char *message, struct relation_file *ret_file)
 static int
 try_file(const struct instance *instance, const struct relation_file *file)
 {
-	int fd = small_file_open_regular(instance->datadir, file->name);
+	SCOPED_FD fd = small_file_open_regular(instance->datadir, file->name);
 	off_t offset = (off_t)(file->block % SEGMENT_BLOCKS) * BLOCK_BYTES;
 	char block[BLOCK_BYTES];
-	int error;
 
 	if (fd < 0)
 		return -fd;
-	error = pread(fd, block, sizeof(block), offset) < 0 ? errno : 0;
-	close(fd);
-	return error;
+	return pread(fd, block, sizeof(block), offset) < 0 ? errno : 0;
 }
 
 enum file_verdict { FILE_UNUSED, FILE_IN_DOUBT, FILE_USED };
-
-static bool
-copy_column(void *ret_text, const char *const columns[])
-{
-	return columns[0] != NULL &&
-	       snprintf(ret_text, WHY_MAX, "%s", columns[0]) < WHY_MAX;
-}
 
 /*
  * Looks up the name of the database with this OID, and sets "" if there is
@@ -98,20 +88,19 @@ copy_column(void *ret_text, const char *const columns[])
  */
 static bool
 ask_database_name(const struct instance *instance, uint32_t oid,
-    struct moment deadline, char ret_name[WHY_MAX], struct why *why)
+    struct moment deadline, struct session_value *ret_name)
 {
 	enum session_failure failure;
 	struct session *session =
-	    session_open(instance, deadline, &failure, why);
+	    session_open(instance, deadline, &failure, NULL);
 	char sql[96];
 	bool ok;
 
 	snprintf(sql, sizeof(sql),
 	    "select datname from pg_catalog.pg_database where oid = %" PRIu32,
 	    oid);
-	ret_name[0] = '\0';
 	ok = session != NULL &&
-	     session_ask(session, deadline, sql, 1, copy_column, ret_name, why);
+	     session_ask_value(session, deadline, sql, ret_name, NULL);
 	session_close(session);
 	return ok;
 }
@@ -121,9 +110,10 @@ ask_database_name(const struct instance *instance, uint32_t oid,
  * relation that has moved to another tablespace has a new filenode. */
 static bool
 ask_is_used(struct session *session, const struct relation_file *file,
-    struct moment deadline, bool *ret_is_used, struct why *why)
+    struct moment deadline, bool *ret_is_used)
 {
-	char sql[768], row[WHY_MAX] = "", condition[96];
+	char sql[768], condition[96];
+	struct session_value row;
 	bool ok;
 
 	snprintf(condition, sizeof(condition),
@@ -138,8 +128,8 @@ ask_is_used(struct session *session, const struct relation_file *file,
 	    " union all select 1 from pg_catalog.pg_partition"
 	    " where relfilenode = %s",
 	    condition, condition);
-	ok = session_ask(session, deadline, sql, 1, copy_column, row, why);
-	*ret_is_used = row[0] != '\0';
+	ok = session_ask_value(session, deadline, sql, &row, NULL);
+	*ret_is_used = row.text[0] != '\0';
 	return ok;
 }
 
@@ -147,21 +137,20 @@ static enum file_verdict
 ask_catalog(const struct instance *instance, const struct relation_file *file,
     struct moment deadline)
 {
-	char database[WHY_MAX] = "postgres";
+	struct session_value database = { "postgres" };
 	struct session *session = NULL;
-	struct why why = { "" };
 	bool is_known, is_used;
 
 	deadline = moment_earlier(deadline, moment_after(moment_now(), ASK_MS));
-	if (file->database == 0 || ask_database_name(instance, file->database,
-				       deadline, database, &why)) {
-		if (database[0] == '\0')
+	if (file->database == 0 ||
+	    ask_database_name(instance, file->database, deadline, &database)) {
+		if (database.text[0] == '\0')
 			return FILE_UNUSED;
-		session =
-		    session_open_database(instance, database, deadline, &why);
+		session = session_open_database(
+		    instance, database.text, deadline, NULL);
 	}
-	is_known = session != NULL &&
-		   ask_is_used(session, file, deadline, &is_used, &why);
+	is_known =
+	    session != NULL && ask_is_used(session, file, deadline, &is_used);
 	session_close(session);
 	if (is_known)
 		return is_used ? FILE_USED : FILE_UNUSED;
@@ -169,7 +158,7 @@ ask_catalog(const struct instance *instance, const struct relation_file *file,
 	 * If the query's own error names the file, then the file belongs to a
 	 * catalog and is in use.
 	 */
-	return strstr(why.text, file->name) != NULL ? FILE_USED : FILE_IN_DOUBT;
+	return session_error_names(file->name) ? FILE_USED : FILE_IN_DOUBT;
 }
 
 struct hints {
@@ -198,9 +187,8 @@ read_hints(const struct instance *instance, struct hints *hints)
 	time_t written;
 
 	if (!server_log_read_tail(instance, 0, text, sizeof(text), &written) ||
-	    (strstr(text, "\"base/") == NULL &&
-		strstr(text, "\"global/") == NULL &&
-		strstr(text, "\"pg_tblspc/") == NULL))
+	    !text_contains_any(
+		text, TEXT_LIST("\"base/", "\"global/", "\"pg_tblspc/")))
 		return;
 	server_log_read_prefix(instance, prefix);
 	log_line_begin(&reader, text, prefix);

@@ -56,12 +56,11 @@ static bool
 parse_question_row(void *context, const char *const columns[])
 {
 	const struct found_notice *found = context;
-	size_t nprefix = strlen(found->prefix);
-	const char *name = columns[1];
+	const char *question =
+	    columns[1] == NULL ? NULL : text_behind(columns[1], found->prefix);
 
-	if (name != NULL && strncmp(name, found->prefix, nprefix) == 0 &&
-	    isdigit((unsigned char)name[nprefix]))
-		text_append(found->text, found->size, "%s ", name + nprefix);
+	if (question != NULL && isdigit((unsigned char)question[0]))
+		text_append(found->text, found->size, "%s ", question);
 	return true;
 }
 
@@ -88,13 +87,11 @@ static bool
 parse_text_row(void *context, const char *const columns[])
 {
 	const struct found_notice *found = context;
-	size_t nprefix = strlen(found->prefix);
-	const char *text;
+	const char *text =
+	    columns[0] == NULL ? NULL : text_behind(columns[0], found->prefix);
 
-	if (columns[0] == NULL ||
-	    strncmp(columns[0], found->prefix, nprefix) != 0)
+	if (text == NULL)
 		return false;
-	text = columns[0] + nprefix;
 	snprintf(
 	    found->text, found->size, "%.*s", (int)strcspn(text, "'"), text);
 	return true;

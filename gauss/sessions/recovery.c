@@ -6,10 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "gauss/programs/proc_table.h"
 #include "gauss/sessions/replay_readers.h"
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_internal.h"
+#include "gauss/sessions/session_value.h"
+#include "lib/proc_table.h"
 #include "lib/why.h"
 
 struct lsn
@@ -18,25 +19,16 @@ recovery_replayed(struct session *session)
 	return session_memory(session)->replayed;
 }
 
-static bool
-parse_pause_row(void *context, const char *const columns[])
-{
-	(void)columns;
-	*(bool *)context = true;
-	return true;
-}
-
 /* The query returns one row or none, because the format of a boolean depends on
  * the database. On a primary the function fails. */
 bool
 recovery_is_paused(struct session *session, struct moment deadline)
 {
-	bool is_paused = false;
+	struct session_value row;
 
-	return session_ask(session, deadline,
-		   "select 1 where pg_is_xlog_replay_paused()", 1,
-		   parse_pause_row, &is_paused, NULL) &&
-	       is_paused;
+	return session_ask_value(session, deadline,
+		   "select 1 where pg_is_xlog_replay_paused()", &row, NULL) &&
+	       row.text[0] != '\0';
 }
 
 bool
@@ -358,18 +350,16 @@ recovery_parse_following(const char *mode)
 	return FOLLOWING_UNKNOWN;
 }
 
-static bool
-parse_mode_row(void *context, const char *const columns[])
-{
-	*(enum following *)context = recovery_parse_following(columns[0]);
-	return true;
-}
-
 bool
 recovery_observe_following(struct session *session, struct moment deadline,
     enum following *ret_following, struct why *why)
 {
-	return session_ask(session, deadline,
-	    "select disconn_mode from read_disable_conn_file()", 1,
-	    parse_mode_row, ret_following, why);
+	struct session_value mode;
+
+	if (!session_ask_value(session, deadline,
+		"select disconn_mode from read_disable_conn_file()", &mode,
+		why))
+		return false;
+	*ret_following = recovery_parse_following(mode.text);
+	return true;
 }

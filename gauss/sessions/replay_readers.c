@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "gauss/programs/proc_table.h"
 #include "gauss/sessions/drain.h"
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_internal.h"
+#include "lib/proc_table.h"
 #include "lib/why.h"
 
 /* clang-format off */

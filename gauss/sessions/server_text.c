@@ -3,19 +3,13 @@
 
 #include <string.h>
 
+#include "lib/text.h"
+
 bool
 server_text_is_sqlstate(const char *text)
 {
-	bool has_digit = false;
-
-	for (int i = 0; i < 5; i++) {
-		bool is_digit = text[i] >= '0' && text[i] <= '9';
-
-		if (!is_digit && (text[i] < 'A' || text[i] > 'Z'))
-			return false;
-		has_digit |= is_digit;
-	}
-	return has_digit;
+	return strspn(text, TEXT_DIGITS "ABCDEFGHIJKLMNOPQRSTUVWXYZ") >= 5 &&
+	       strcspn(text, TEXT_DIGITS) < 5;
 }
 
 /* Finds the SQLSTATE in "FATAL:  57P03: message". The server translates the
@@ -37,12 +31,6 @@ find_sqlstate(const char *message, char ret_code[6])
 	return message;
 }
 
-static bool
-contains(const char *text, const char *part)
-{
-	return strstr(text, part) != NULL;
-}
-
 /* Returns true if the server's messages are not in English. */
 static bool
 is_translated(const char *text)
@@ -59,10 +47,11 @@ is_translated(const char *text)
 static enum session_failure
 classify_cannot_connect(const char *body)
 {
-	if (contains(body, "shutting down"))
+	if (strstr(body, "shutting down") != NULL)
 		return SESSION_STOPPING;
-	if (contains(body, "starting up") || contains(body, "recovery") ||
-	    contains(body, "not yet accepting") || is_translated(body))
+	if (text_contains_any(body,
+		TEXT_LIST("starting up", "recovery", "not yet accepting")) ||
+	    is_translated(body))
 		return SESSION_STARTING;
 	return SESSION_DENIED;
 }
@@ -79,20 +68,19 @@ server_text_failure(const char *message)
 		return SESSION_STOPPING;
 	if (code[0] != '\0')
 		return SESSION_DENIED;
-	if (contains(message, "Connection refused") ||
-	    contains(message, "No such file or directory"))
+	if (text_contains_any(message,
+		TEXT_LIST("Connection refused", "No such file or directory")))
 		return SESSION_REFUSED;
 	/* The backlog is full: the server listens but accepts no
 	 * connections. */
-	if (contains(message, "Resource temporarily unavailable") ||
-	    contains(message, "not connected") ||
-	    contains(message, "timed out"))
+	if (text_contains_any(
+		message, TEXT_LIST("Resource temporarily unavailable",
+			     "not connected", "timed out")))
 		return SESSION_NO_ANSWER;
 	/* The server closes connections without a message while it changes its
 	 * role. */
-	if (contains(message, "closed the connection") ||
-	    contains(message, "Connection reset") ||
-	    contains(message, "Broken pipe"))
+	if (text_contains_any(message, TEXT_LIST("closed the connection",
+					   "Connection reset", "Broken pipe")))
 		return SESSION_STOPPING;
 	return SESSION_DENIED;
 }
@@ -111,9 +99,8 @@ server_text_want_password(const char *message)
 	(void)find_sqlstate(message, code);
 	if (code[0] != '\0')
 		return strncmp(code, "28", 2) == 0;
-	return contains(message, "SASL") ||
-	       contains(message, "authentication method") ||
-	       contains(message, "no password supplied");
+	return text_contains_any(message,
+	    TEXT_LIST("SASL", "authentication method", "no password supplied"));
 }
 
 bool
@@ -163,43 +150,29 @@ server_text_sentence(const char *message, char *ret_text, size_t size)
 bool
 server_text_standby(const char *application_name, char ret_name[64])
 {
-	static const char sender[] = "WalSender to ";
-	static const char standby[] = "WalSender to Standby[";
-	const char *name = application_name;
-	size_t n = strlen(name);
+	const char *name =
+	    text_behind(application_name, "WalSender to Standby[");
+	size_t n = strlen(name != NULL ? name : application_name);
 
-	if (strncmp(name, standby, sizeof(standby) - 1) == 0) {
-		name += sizeof(standby) - 1;
-		n = strlen(name);
-		/* The server truncates long names, so the bracket may be
-		 * missing. */
-		if (n > 0 && name[n - 1] == ']')
-			n--;
-	} else if (strncmp(name, sender, sizeof(sender) - 1) == 0) {
+	if (name == NULL && text_starts(application_name, "WalSender to "))
 		return false;
-	}
-	if (n == 0 || n >= 64)
-		return false;
-	memcpy(ret_name, name, n);
-	ret_name[n] = '\0';
-	return true;
+	/* The server truncates long names, so the bracket may be missing. */
+	if (name != NULL && n > 0 && name[n - 1] == ']')
+		n--;
+	return n > 0 && text_copy_part(ret_name, 64,
+			    name != NULL ? name : application_name, n);
 }
 
 void
 server_text_upstream(const char *channel, char ret_address[64])
 {
-	const char *address = strstr(channel, "<--"), *port;
-	size_t n;
+	const char *address = text_after(channel, "<--"), *port;
 
 	ret_address[0] = '\0';
 	if (address == NULL)
 		return;
-	address += strlen("<--");
 	/* Search for the last colon, because an IPv6 address has colons too. */
 	port = strrchr(address, ':');
-	n = port == NULL ? strlen(address) : (size_t)(port - address);
-	if (n >= 64)
-		return;
-	memcpy(ret_address, address, n);
-	ret_address[n] = '\0';
+	(void)text_copy_part(ret_address, 64, address,
+	    port == NULL ? strlen(address) : (size_t)(port - address));
 }

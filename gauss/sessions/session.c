@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/sessions/session.h"
 
-#include <arpa/inet.h>
 #include <errno.h>
 #include <malloc.h>
+#include <netinet/in.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -127,6 +127,7 @@ static PGconn *
 start_connect(const char *const keys[], const char *const values[], int expands)
 {
 	const locale_t paused = translate_pause();
+
 	PGconn *conn = libpq()->connectStartParams(keys, values, expands);
 
 	translate_resume(paused);
@@ -137,6 +138,7 @@ static PostgresPollingStatusType
 poll_connect(PGconn *conn)
 {
 	const locale_t paused = translate_pause();
+
 	PostgresPollingStatusType next = libpq()->connectPoll(conn);
 
 	translate_resume(paused);
@@ -168,14 +170,8 @@ static PGconn *
 begin_connect_as_owner(
     const struct instance *instance, const struct session_target *target)
 {
-	struct owner_euid saved_ids;
-	PGconn *conn;
-
-	if (!owner_euid_switch(instance, &saved_ids))
-		return NULL;
-	conn = begin_connect(instance, target);
-	owner_euid_restore(&saved_ids);
-	return conn;
+	AS_OWNER_OR(instance, return NULL);
+	return begin_connect(instance, target);
 }
 
 /*
@@ -186,16 +182,10 @@ begin_connect_as_owner(
 static PostgresPollingStatusType
 continue_connect(const struct instance *instance, PGconn *conn)
 {
-	PostgresPollingStatusType next;
-	struct owner_euid saved_ids;
-
 	if (instance == NULL)
-		return poll_connect(conn);
-	if (!owner_euid_switch(instance, &saved_ids))
-		return PGRES_POLLING_FAILED;
-	next = poll_connect(conn);
-	owner_euid_restore(&saved_ids);
-	return next;
+		return libpq()->connectPoll(conn);
+	AS_OWNER_OR(instance, return PGRES_POLLING_FAILED);
+	return libpq()->connectPoll(conn);
 }
 
 /*
@@ -211,11 +201,19 @@ session_silences(const struct instance *instance)
 	return has_answered ? nsilent : instance->nsilent + nsilent;
 }
 
+/* The message of the last login or statement, or "" if it had none. */
+static char sentence[SENTENCE_MAX];
+
+bool
+session_error_names(const char *name)
+{
+	return strstr(sentence, name) != NULL;
+}
+
 static enum session_failure
 explain_failure(
     PGconn *conn, const struct session_target *target, struct why *why)
 {
-	char sentence[SENTENCE_MAX];
 	enum session_failure failure =
 	    server_text_failure(libpq()->errorMessage(conn));
 
@@ -232,16 +230,6 @@ explain_failure(
 	if (server_text_is_damaged_login(sentence))
 		why_set_code(why, WHY_DAMAGED);
 	return failure;
-}
-
-static void
-explain_silence(const struct session_target *target, struct why *why)
-{
-	if (target->host == NULL)
-		why_set(why, "it does not answer");
-	else
-		why_set(why, "the database on %s port %u does not answer",
-		    target->host, target->port);
 }
 
 /* Returns true if the ends of the connection have different addresses, so that
@@ -285,7 +273,12 @@ finish_connect(const struct instance *instance, PGconn *conn,
 		short events = next == PGRES_POLLING_READING ? POLLIN : POLLOUT;
 
 		if (!await_socket(conn, events, deadline)) {
-			explain_silence(target, why);
+			if (target->host == NULL)
+				why_set(why, "it does not answer");
+			else
+				why_set(why,
+				    "the database on %s port %u does not answer",
+				    target->host, target->port);
 			nsilent++;
 			*ret_failure = SESSION_NO_ANSWER;
 			return false;
@@ -330,10 +323,11 @@ session_open_target(const struct instance *instance,
     struct session_refusal *ret_refusal, struct why *why)
 {
 	struct session *session = calloc(1, sizeof(*session));
+
 	PGconn *conn = begin_connect_as_owner(instance, target);
 
-	ret_refusal->failure = SESSION_DENIED;
-	ret_refusal->wants_password = false;
+	*ret_refusal = (struct session_refusal){ .failure = SESSION_DENIED };
+	sentence[0] = '\0';
 	if (session == NULL || conn == NULL) {
 		why_set(why, "cannot connect as %s: %s", instance->owner,
 		    strerror(errno));
@@ -346,6 +340,8 @@ session_open_target(const struct instance *instance,
 		ret_refusal->wants_password =
 		    libpq()->connectionNeedsPassword(conn) ||
 		    server_text_want_password(libpq()->errorMessage(conn));
+		ret_refusal->is_barred = ret_refusal->wants_password ||
+					 session_error_names("pg_hba.conf");
 	} else {
 		session->conn = conn;
 		session->is_owners = true;
@@ -362,6 +358,7 @@ session_begin_login(
     const struct instance *instance, const struct session_target *target)
 {
 	struct session *session = calloc(1, sizeof(*session));
+
 	PGconn *conn = begin_connect(instance, target);
 
 	if (session == NULL || libpq()->status(conn) == CONNECTION_BAD ||
@@ -415,6 +412,7 @@ open_with_parameters(const char *const keys[], const char *const values[],
 	struct session_target target = { .host = NULL };
 	struct session *session;
 	enum session_failure failure;
+
 	PGconn *conn;
 
 	if (geteuid() == 0) {
@@ -531,15 +529,6 @@ exchange(PGconn *conn, const char *sql, struct moment deadline)
  */
 #define WITHOUT_STANDBYS "; set local synchronous_commit = local"
 
-static bool
-is_query(const char *sql)
-{
-	char verb[16];
-
-	snprintf(verb, sizeof(verb), "%.*s", (int)strcspn(sql, " "), sql);
-	return text_has_word("select show prepare execute", verb);
-}
-
 static PGresult *
 exchange_without_standbys(
     struct session *session, const char *sql, struct moment deadline)
@@ -548,7 +537,9 @@ exchange_without_standbys(
 	char *whole;
 
 	if (!session->is_owners || !session_is_idle(session) ||
-	    !is_query(sql) || asprintf(&whole, "%s" WITHOUT_STANDBYS, sql) < 0)
+	    !text_starts_any(
+		sql, TEXT_LIST("select ", "show ", "prepare ", "execute ")) ||
+	    asprintf(&whole, "%s" WITHOUT_STANDBYS, sql) < 0)
 		return exchange(session->conn, sql, deadline);
 	result = exchange(session->conn, whole, deadline);
 	free(whole);
@@ -576,10 +567,9 @@ static PGresult *
 run_query(struct session *session, const char *sql, struct moment deadline,
     struct why *why)
 {
-	char sentence[SENTENCE_MAX];
 	PGresult *result = NULL;
 
-	session->sqlstate[0] = '\0';
+	session->sqlstate[0] = sentence[0] = '\0';
 	if (!session->broken)
 		result = exchange_without_standbys(session, sql, deadline);
 	if (result == NULL) {
@@ -670,6 +660,7 @@ session_ask_once(struct session *session, struct moment deadline,
     struct why *why)
 {
 	const char *columns[SESSION_COLUMNS_MAX];
+
 	PGresult *result = run_query(session, sql, deadline, why);
 	bool understood = ncolumns <= SESSION_COLUMNS_MAX;
 

@@ -28,6 +28,7 @@ struct session_target {
 struct session_refusal {
 	enum session_failure failure;
 	bool wants_password; /* pg_hba.conf requires a password */
+	bool is_barred;      /* so, or it has no rule that admits this client */
 };
 
 struct session *session_open_target(const struct instance *instance,
@@ -120,6 +121,10 @@ struct session_memory {
 };
 
 struct session_memory *session_memory(struct session *session);
+
+/* Returns true if the server has rejected this process's last login or
+ * statement with a message that contains this name. */
+bool session_error_names(const char *name);
 
 /* Returns true if the session is not in a transaction. */
 bool session_is_idle(const struct session *session);

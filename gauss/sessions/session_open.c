@@ -1,6 +1,4 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include <arpa/inet.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "gauss/files/server_files.h"
@@ -10,6 +8,7 @@
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_internal.h"
 #include "gauss/settings/replconninfo.h"
+#include "lib/ip.h"
 #include "lib/shell_words.h"
 #include "lib/why.h"
 
@@ -97,13 +96,16 @@ open_at_socket(const struct instance *instance, const char *database,
 	return open_by_name(instance, &target, deadline, ret_refusal, why);
 }
 
+/* Reads the first replconninfo; returns false unless its local side is an IP
+ * address. */
 static bool
-is_address(const char *host)
+find_own_address(
+    const struct instance *instance, struct peer_address peers[PEERS_MAX])
 {
-	struct in6_addr address;
+	unsigned npeers = 0;
 
-	return inet_pton(AF_INET, host, &address) == 1 ||
-	       inet_pton(AF_INET6, host, &address) == 1;
+	return replconninfo_read(instance, peers, &npeers, NULL) &&
+	       npeers > 0 && ip_parse(peers[0].local_host, &(struct ip){ 0 });
 }
 
 /*
@@ -117,16 +119,14 @@ open_at_own_address(const struct instance *instance, const char *database,
 {
 	struct peer_address peers[PEERS_MAX];
 	struct session_refusal refusal;
-	struct session *session = NULL;
-	unsigned npeers = 0;
+	struct session *session;
 	struct session_target target = {
 		.key = "hostaddr", .database = database, .must_be_here = true
 	};
 	char directory[SHELL_WORDS_PATH_MAX], quoted[WHY_MAX];
 	struct why rule;
 
-	if (!replconninfo_read(instance, peers, &npeers, NULL) || npeers == 0 ||
-	    !is_address(peers[0].local_host)) {
+	if (!find_own_address(instance, peers)) {
 		why_set(
 		    why, "pg_hba.conf asks %s for a password", instance->owner);
 		return NULL;
@@ -156,11 +156,9 @@ open_at_replication_address(const struct instance *instance,
 	struct peer_address peers[PEERS_MAX];
 	struct session_target target = { .key = "hostaddr",
 		.must_be_here = true };
-	unsigned npeers = 0;
 	bool listens = false;
 
-	if (!replconninfo_read(instance, peers, &npeers, NULL) || npeers == 0 ||
-	    !is_address(peers[0].local_host))
+	if (!find_own_address(instance, peers))
 		return NULL;
 	for (unsigned i = 0; i < sockets->ntcp; i++)
 		listens |= sockets->tcp[i].port == peers[0].local_port;
@@ -292,11 +290,8 @@ session_is_barred(const struct instance *instance, const char *application,
 		return false;
 	session =
 	    session_open_target(instance, &target, deadline, &refusal, why);
-	if (session == NULL)
-		return refusal.wants_password ||
-		       strstr(why->text, "pg_hba.conf") != NULL;
 	session_close(session);
-	return false;
+	return refusal.is_barred;
 }
 
 struct session *
@@ -305,7 +300,8 @@ session_open_peer(const struct instance *instance,
     enum session_failure *ret_failure, struct why *why)
 {
 	struct session_target target = {
-		.key = is_address(peer->host) ? "hostaddr" : "host",
+		.key = ip_parse(peer->host, &(struct ip){ 0 }) ? "hostaddr"
+							       : "host",
 		.host = peer->host,
 		.port = peer->port
 	};
@@ -333,6 +329,7 @@ bool
 session_conninfo_is_fit(const char *text, struct why *why)
 {
 	char *message = NULL;
+
 	PQconninfoOption *options;
 	const char *secret;
 

@@ -10,6 +10,7 @@
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_internal.h"
 #include "gauss/sessions/state_query.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /*
@@ -76,14 +77,13 @@ static bool
 prepare_statement(struct session *session, struct moment deadline,
     struct repeat *repeat, const char *name)
 {
-	size_t size = strlen(repeat->sql) + 64;
 	char *sql;
 
 	if (repeat->is_ready || repeat->is_refused)
 		return repeat->is_ready;
-	if (!session_is_idle(session) || (sql = malloc(size)) == NULL)
+	if (!session_is_idle(session) ||
+	    asprintf(&sql, "prepare %s as %s", name, repeat->sql) < 0)
 		return false;
-	snprintf(sql, size, "prepare %s as %s", name, repeat->sql);
 	repeat->is_ready = session_execute(session, deadline, sql, NULL);
 	repeat->is_refused = !repeat->is_ready;
 	free(sql);
@@ -126,11 +126,7 @@ struct query_value {
 bool
 session_setting_is_name(const char *name)
 {
-	return name[0] != '\0' &&
-	       name[strspn(name, "abcdefghijklmnopqrstuvwxyz"
-				 "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				 "0123456789_.")] == '\0' &&
-	       strlen(name) < 64;
+	return text_has_only(name, TEXT_ALNUM "_.") && strlen(name) < 64;
 }
 
 static bool
@@ -138,10 +134,8 @@ parse_value_row(void *context, const char *const columns[])
 {
 	struct query_value *value = context;
 
-	if (columns[0] == NULL || strlen(columns[0]) >= value->size)
-		return false;
-	strcpy(value->text, columns[0]);
-	return true;
+	return columns[0] != NULL && text_copy_part(value->text, value->size,
+					 columns[0], strlen(columns[0]));
 }
 
 bool

@@ -9,8 +9,7 @@
 #include "lib/why.h"
 
 /* The characters that openGauss allows in a slot's name. */
-#define NAME_CHARACTERS                                                        \
-	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_?<!-."
+#define NAME_CHARACTERS TEXT_ALNUM "_?<!-."
 
 enum slot_column { COLUMN_NAME, COLUMN_TYPE, COLUMN_ACTIVE, COLUMN_POSITION };
 
@@ -22,9 +21,8 @@ struct reading {
 bool
 slots_is_name(const char *text)
 {
-	return text != NULL && text[0] != '\0' &&
-	       strlen(text) < SLOTS_NAME_MAX &&
-	       text[strspn(text, NAME_CHARACTERS)] == '\0';
+	return text != NULL && strlen(text) < SLOTS_NAME_MAX &&
+	       text_has_only(text, NAME_CHARACTERS);
 }
 
 static bool
@@ -96,14 +94,7 @@ slots_observe(struct session *session, struct lsn end, struct moment deadline,
 bool
 slots_is_unused(const struct slots *slots, const char *name)
 {
-	for (const char *at = slots->unused; *at != '\0';) {
-		size_t n = strcspn(at, " ");
-
-		if (n == strlen(name) && strncmp(at, name, n) == 0)
-			return true;
-		at += n + strspn(at + n, " ");
-	}
-	return false;
+	return text_has_word(slots->unused, name);
 }
 
 bool

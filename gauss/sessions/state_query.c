@@ -2,13 +2,13 @@
 #include "gauss/sessions/state_query.h"
 
 #include <stddef.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "gauss/sessions/server_text.h"
 #include "gauss/sessions/session.h"
+#include "lib/text.h"
 
 enum state_column {
 	COLUMN_ROLE,
@@ -138,12 +138,6 @@ state_query_senders_sql(void)
 	       " on a.pid = w.pid";
 }
 
-static void
-copy_column(const char *text, char *buf, size_t size)
-{
-	snprintf(buf, size, "%s", text == NULL ? "" : text);
-}
-
 bool
 state_query_read_sender(
     const char *const columns[SENDER_QUERY_COLUMNS], struct sender *ret_sender)
@@ -151,12 +145,11 @@ state_query_read_sender(
 	if (columns[SENDER_COLUMN_NAME] == NULL ||
 	    !server_text_standby(columns[SENDER_COLUMN_NAME], ret_sender->name))
 		return false;
-	copy_column(columns[SENDER_COLUMN_ADDRESS], ret_sender->address,
-	    sizeof(ret_sender->address));
-	copy_column(columns[SENDER_COLUMN_STATE], ret_sender->state,
-	    sizeof(ret_sender->state));
-	copy_column(columns[SENDER_COLUMN_SYNC_STATE], ret_sender->sync_state,
-	    sizeof(ret_sender->sync_state));
+	TEXT_COPY(
+	    ret_sender->address, or_empty(columns[SENDER_COLUMN_ADDRESS]));
+	TEXT_COPY(ret_sender->state, or_empty(columns[SENDER_COLUMN_STATE]));
+	TEXT_COPY(ret_sender->sync_state,
+	    or_empty(columns[SENDER_COLUMN_SYNC_STATE]));
 	ret_sender->sent = lsn_of(columns[SENDER_COLUMN_SENT]);
 	ret_sender->flushed = lsn_of(columns[SENDER_COLUMN_FLUSHED]);
 	ret_sender->replayed = lsn_of(columns[SENDER_COLUMN_REPLAYED]);

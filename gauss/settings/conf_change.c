@@ -19,6 +19,8 @@
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/await.h"
+#include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -173,24 +175,18 @@ static bool
 hide_overridden(
     const char *text, const char *names, char *ret_text, size_t size)
 {
+	struct text_buffer out = text_buffer_begin(ret_text, size);
 	char key[CONF_NAME_MAX], value[CONF_VALUE_MAX];
 	struct text_line line;
-	size_t n = 0;
 
 	while (text_next_line(&text, &line)) {
-		size_t length = (size_t)(text - line.at);
-
-		if (n + 1 + length >= size)
-			return false;
-		if (conf_file_parse_assignment(line.at, key, value) != NULL &&
+		if (conf_file_parse_line(line.at, key, value) &&
 		    text_has_word_any_case(names, key) &&
 		    is_assigned(text, key))
-			ret_text[n++] = '#';
-		memcpy(ret_text + n, line.at, length);
-		n += length;
+			text_buffer_add(&out, "#");
+		text_buffer_add(&out, "%.*s", (int)(text - line.at), line.at);
 	}
-	ret_text[n] = '\0';
-	return true;
+	return out.ok;
 }
 
 #define CONF     "postgresql.conf"
@@ -215,34 +211,27 @@ struct conf {
 	ssize_t size; /* length of changed; 0 if nothing needs to change */
 };
 
-/* Takes an fcntl() lock, because openGauss's programs lock the file that
- * way. */
+/* Takes an fcntl() lock, because openGauss's programs lock the file that way.
+ * The caller closes *ret_fd in every case. */
 static bool
 lock_conf(const struct instance *instance, const char *file,
     struct moment deadline, int *ret_fd, struct why *why)
 {
 	struct flock whole = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
-	char path[PATH_MAX + NAME_MAX];
-	int fd;
+	const char *path = PATH_OF("%s/%s.lock", instance->datadir, file);
 
-	snprintf(path, sizeof(path), "%s/%s.lock", instance->datadir, file);
-	fd = open(
+	*ret_fd = open(
 	    path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
-	while (fd >= 0 && fcntl(fd, F_SETLK, &whole) != 0) {
+	if (*ret_fd < 0)
+		return why_fail(
+		    why, "cannot open %s: %s", path, strerror(errno));
+	while (fcntl(*ret_fd, F_SETLK, &whole) != 0)
 		if ((errno != EACCES && errno != EAGAIN) ||
-		    moment_left_ms(deadline, moment_now()) == 0) {
-			why_set(why,
+		    !await_again(deadline, LOCK_AGAIN_MS))
+			return why_fail(why,
 			    "%s cannot be locked, another program has it: %s",
 			    path, strerror(errno));
-			close(fd);
-			return false;
-		}
-		(void)poll(NULL, 0, LOCK_AGAIN_MS);
-	}
-	if (fd < 0)
-		why_set(why, "cannot open %s: %s", path, strerror(errno));
-	*ret_fd = fd;
-	return fd >= 0;
+	return true;
 }
 
 static bool
@@ -258,10 +247,9 @@ static bool
 read_conf(const struct instance *instance, const char *name, const char *value,
     struct conf *conf, struct why *why)
 {
-	char path[PATH_MAX + sizeof(CONF)];
+	const char *path = OWNER_PATH(instance, CONF);
 	ssize_t n;
 
-	snprintf(path, sizeof(path), "%s/" CONF, instance->datadir);
 	if (realpath(path, conf->path) == NULL)
 		return why_fail(
 		    why, "cannot find %s: %s", path, strerror(errno));
@@ -286,16 +274,14 @@ read_conf(const struct instance *instance, const char *name, const char *value,
 static int
 overwrite_file(const char *path, const char *text, ssize_t size)
 {
-	int fd = small_file_open(path, O_WRONLY | O_NOFOLLOW);
-	int error = 0;
+	SCOPED_FD fd = small_file_open(path, O_WRONLY | O_NOFOLLOW);
 
 	if (fd < 0)
 		return fd;
 	if (pwrite(fd, text, (size_t)size, 0) != size ||
 	    ftruncate(fd, size) != 0 || fsync(fd) != 0)
-		error = errno == 0 ? -EIO : -errno;
-	close(fd);
-	return error;
+		return errno == 0 ? -EIO : -errno;
+	return 0;
 }
 
 static int
@@ -325,50 +311,31 @@ replace_conf(const struct instance *instance, const char *file, char *path,
 		   : error;
 }
 
-static bool
-change_setting(const struct instance *instance, const char *name,
-    const char *from, const char *value, struct moment deadline,
-    struct why *why)
-{
-	struct conf conf;
-	int fd, error = 0;
-
-	conf.from = from;
-	if (!read_conf(instance, name, value, &conf, why))
-		return false;
-	if (conf.size == 0)
-		return true;
-	if (!lock_conf(instance, CONF, deadline, &fd, why))
-		return false;
-	/* The previous holder of the lock may have changed the file: read it
-	 * again. */
-	if (!read_conf(instance, name, value, &conf, why)) {
-		close(fd);
-		return false;
-	}
-	if (conf.size > 0)
-		error = replace_conf(instance, CONF, conf.path, conf.changed);
-	close(fd);
-	if (error != 0)
-		why_set(
-		    why, "cannot write %s: %s", conf.path, strerror(-error));
-	return error == 0;
-}
-
 bool
 conf_change_from(const struct instance *instance, const char *name,
     const char *from, const char *value, struct moment deadline,
     struct why *why)
 {
-	struct owner_euid saved_ids;
-	bool done;
+	SCOPED_FD lock = -1;
+	struct conf conf;
+	int error;
 
-	if (!owner_euid_switch(instance, &saved_ids))
-		return why_fail(why, "cannot become %s: %s", instance->owner,
-		    strerror(errno));
-	done = change_setting(instance, name, from, value, deadline, why);
-	owner_euid_restore(&saved_ids);
-	return done;
+	conf.from = from;
+	AS_OWNER_OR(instance, return owner_fail(why));
+	if (!read_conf(instance, name, value, &conf, why))
+		return false;
+	if (conf.size == 0)
+		return true;
+	/* The previous holder of the lock may have changed the file: read it
+	 * again. */
+	if (!lock_conf(instance, CONF, deadline, &lock, why) ||
+	    !read_conf(instance, name, value, &conf, why))
+		return false;
+	error = conf.size > 0
+		    ? replace_conf(instance, CONF, conf.path, conf.changed)
+		    : 0;
+	return error == 0 || why_fail(why, "cannot write %s: %s", conf.path,
+				 strerror(-error));
 }
 
 bool
@@ -382,7 +349,7 @@ static int
 exchange_text(const struct instance *instance, const char *file,
     const char *from, const char *to)
 {
-	char link[PATH_MAX + NAME_MAX], path[PATH_MAX];
+	char path[PATH_MAX];
 	size_t size = strlen(from) + 2;
 	char *present = malloc(size);
 	bool is_same;
@@ -395,8 +362,7 @@ exchange_text(const struct instance *instance, const char *file,
 	free(present);
 	if (!is_same)
 		return -EAGAIN;
-	snprintf(link, sizeof(link), "%s/%s", instance->datadir, file);
-	return realpath(link, path) == NULL
+	return realpath(OWNER_PATH(instance, file), path) == NULL
 		   ? -errno
 		   : replace_conf(instance, file, path, to);
 }
@@ -405,17 +371,12 @@ int
 conf_change_file(const struct instance *instance, const char *file,
     const char *from, const char *to, struct moment deadline)
 {
-	struct owner_euid saved_ids;
-	int fd, error = -ENOLCK;
+	SCOPED_FD lock = -1;
 
-	if (!owner_euid_switch(instance, &saved_ids))
-		return -errno;
-	if (lock_conf(instance, file, deadline, &fd, NULL)) {
-		error = exchange_text(instance, file, from, to);
-		close(fd);
-	}
-	owner_euid_restore(&saved_ids);
-	return error;
+	AS_OWNER_OR(instance, return -errno);
+	return lock_conf(instance, file, deadline, &lock, NULL)
+		   ? exchange_text(instance, file, from, to)
+		   : -ENOLCK;
 }
 
 #define HIDE_LOCK_MS 2000
@@ -469,11 +430,10 @@ conf_change_reload_twice(const struct instance *instance, struct why *why)
 bool
 conf_change_is_link(const struct instance *instance)
 {
-	char path[PATH_MAX + sizeof(CONF)];
 	struct stat st;
 
-	snprintf(path, sizeof(path), "%s/" CONF, instance->datadir);
-	return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+	return lstat(OWNER_PATH(instance, CONF), &st) == 0 &&
+	       S_ISLNK(st.st_mode);
 }
 
 static bool

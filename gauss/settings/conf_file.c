@@ -11,11 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <unistd.h>
 
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "lib/byte_order_mark.h"
+#include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -32,6 +32,7 @@ enum conf_line {
 	CONF_LINE_REFUSED, /* the server does not start with such a line */
 };
 
+#define LETTERS    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define DIGITS     "0123456789"
 #define HEX_DIGITS DIGITS "abcdefABCDEF"
 
@@ -96,16 +97,6 @@ span_bare(const char *p)
 }
 
 static size_t
-span_unit(const char *p)
-{
-	size_t n = 0;
-
-	while ((p[n] >= 'a' && p[n] <= 'z') || (p[n] >= 'A' && p[n] <= 'Z'))
-		n++;
-	return n;
-}
-
-static size_t
 span_exponent(const char *p)
 {
 	size_t sign = p[0] != '\0' && (p[1] == '-' || p[1] == '+');
@@ -130,7 +121,7 @@ span_number(const char *p)
 		return 0;
 	else if (digits == 1 && p[sign] == '0' && p[n] == 'x')
 		n += 1 + strspn(p + n + 1, HEX_DIGITS);
-	return n + span_unit(p + n);
+	return n + strspn(p + n, LETTERS);
 }
 
 /* Returns the character for a backslash sequence other than an octal one. */
@@ -473,10 +464,8 @@ conf_walk(const struct instance *instance, const char *name,
     void (*visit)(const struct conf_entry *entry, void *context), void *context)
 {
 	struct include_walk walk = { instance, visit, context, 0 };
-	char path[PATH_MAX + NAME_MAX];
 
-	snprintf(path, sizeof(path), "%s/%s", instance->datadir, name);
-	walk_file(&walk, path);
+	walk_file(&walk, PATH_OF("%s/%s", instance->datadir, name));
 }
 
 /* Sizes in bytes, times in milliseconds; only the ratio of two units is

@@ -2,14 +2,15 @@
 #include "gauss/settings/conf_included.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
+#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_change.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/file.h"
 #include "lib/tree.h"
 #include "lib/why.h"
 
@@ -33,18 +34,14 @@ int
 conf_included_write(
     const struct instance *instance, const char *name, const char *content)
 {
-	static struct instance parent;
-	const char *rest = name, *slash;
+	const char *directory = PATH_OF("%s/%.*s", instance->datadir,
+	    (int)(file_basename(name) - name), name);
+	char failed[PATH_MAX + 1];
 
-	parent = *instance;
-	for (; (slash = strchr(rest, '/')) != NULL; rest = slash + 1) {
-		if (snprintf(parent.datadir, PATH_MAX, "%s/%.*s",
-			instance->datadir, (int)(slash - name),
-			name) >= PATH_MAX)
-			return -ENAMETOOLONG;
-		(void)owner_directory_make_own(instance, parent.datadir);
-	}
-	return owner_file_write(&parent, rest, content, strlen(content));
+	(void)owner_directories_make(instance, directory, failed);
+	AS_OWNER_OR(instance, return -errno);
+	return small_file_write(
+	    directory, file_basename(name), content, strlen(content));
 }
 
 struct copying {
@@ -61,14 +58,10 @@ struct copying {
 static int
 copy_file(const struct copying *copying, const char *name)
 {
-	char from[PATH_MAX], to[PATH_MAX];
-	ssize_t n;
+	const char *to = PATH_OF("%s/%s", copying->to, name);
+	ssize_t n = owner_file_read(copying->instance,
+	    PATH_OF("%s/%s", copying->from, name), text, sizeof(text));
 
-	if (snprintf(from, PATH_MAX, "%s/%s", copying->from, name) >=
-		PATH_MAX ||
-	    snprintf(to, PATH_MAX, "%s/%s", copying->to, name) >= PATH_MAX)
-		return -ENAMETOOLONG;
-	n = owner_file_read(copying->instance, from, text, sizeof(text));
 	if (n < 0)
 		return n == -ENOENT ? 0 : (int)n;
 	if (owner_file_read(copying->instance, to, other, sizeof(other)) >= 0 &&
@@ -141,19 +134,14 @@ conf_included_park(
 bool
 conf_included_return(const struct instance *instance, struct why *why)
 {
-	char path[PATH_MAX + sizeof(PARKED)];
-	struct owner_euid saved_ids;
 	int error;
 
 	if (!owner_file_exists(instance, PARKED))
 		return true;
 	if (!conf_included_fetch(instance, PARKED, why))
 		return false;
-	snprintf(path, sizeof(path), "%s/" PARKED, instance->datadir);
-	if (!owner_euid_switch(instance, &saved_ids))
-		return why_fail(why, "the owner's rights cannot be taken");
-	error = tree_remove(path);
-	owner_euid_restore(&saved_ids);
+	AS_OWNER_OR(instance, return owner_fail(why));
+	error = tree_remove(OWNER_PATH(instance, PARKED));
 	return error == 0 ||
 	       why_fail(why, PARKED " cannot be deleted: %s", strerror(-error));
 }

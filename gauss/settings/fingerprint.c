@@ -2,18 +2,17 @@
 #include "gauss/settings/fingerprint.h"
 
 #include <ctype.h>
-#include <limits.h>
 #include <stdbool.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/setting_table.h"
+#include "lib/file.h"
 #include "lib/fnv1a.h"
+#include "lib/proc_table.h"
 #include "lib/text.h"
 
 #define BLANKS " \t\r"
@@ -171,18 +170,15 @@ fingerprint_hash_conf(const char *text)
 /* Reads the number after a name in a file of /proc; returns UINT32_MAX for
  * "unlimited". */
 static uint32_t
-read_number(const char *directory, const char *file, const char *name)
+read_number(const char *path, const char *name)
 {
 	char text[8192];
 	const char *found;
 	unsigned long number;
 
-	if (small_file_read(directory, file, text, sizeof(text)) < 0)
+	if (file_read(path, text, sizeof(text)) < 0 ||
+	    (found = text_after(text, name)) == NULL)
 		return 0;
-	found = strstr(text, name);
-	if (found == NULL)
-		return 0;
-	found += strlen(name);
 	found += strspn(found, BLANKS);
 	if (strncmp(found, "unlimited", 9) == 0)
 		return UINT32_MAX;
@@ -193,11 +189,8 @@ read_number(const char *directory, const char *file, const char *name)
 void
 fingerprint_observe(pid_t pid, struct fingerprint *fingerprint)
 {
-	char directory[32];
-
-	snprintf(directory, sizeof(directory), "/proc/%d", (int)pid);
 	fingerprint->nofile =
-	    read_number(directory, "limits", "Max open files");
+	    read_number(PROC_PATH(pid, "limits"), "Max open files");
 	fingerprint->memory_mb =
-	    read_number("/proc", "meminfo", "MemTotal:") / 1024;
+	    read_number("/proc/meminfo", "MemTotal:") / 1024;
 }

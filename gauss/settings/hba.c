@@ -15,6 +15,8 @@
 #include "lib/why.h"
 
 #define WORD_MAX 256
+#define METHODS                                                                \
+	"trust reject md5 sha256 sm3 peer ident krb5 gss sspi pam ldap cert"
 
 struct hba_token {
 	char text[WORD_MAX];
@@ -108,23 +110,25 @@ struct hba_address {
 };
 
 static struct hba_address
+address_of(const void *bytes, size_t nbytes)
+{
+	struct hba_address address = { .nbytes = nbytes };
+
+	memcpy(address.bytes, bytes, nbytes);
+	return address;
+}
+
+static struct hba_address
 bytes_of(const struct sockaddr *from)
 {
-	struct hba_address address = { 0 };
+	const struct sockaddr_in *ipv4 = (const void *)from;
+	const struct sockaddr_in6 *ipv6 = (const void *)from;
 
-	if (from != NULL && from->sa_family == AF_INET) {
-		address.nbytes = 4;
-		memcpy(address.bytes,
-		    &((const struct sockaddr_in *)(const void *)from)->sin_addr,
-		    4);
-	} else if (from != NULL && from->sa_family == AF_INET6) {
-		address.nbytes = 16;
-		memcpy(address.bytes,
-		    &((const struct sockaddr_in6 *)(const void *)from)
-			 ->sin6_addr,
-		    16);
-	}
-	return address;
+	if (from != NULL && from->sa_family == AF_INET)
+		return address_of(&ipv4->sin_addr, sizeof(ipv4->sin_addr));
+	if (from != NULL && from->sa_family == AF_INET6)
+		return address_of(&ipv6->sin6_addr, sizeof(ipv6->sin6_addr));
+	return (struct hba_address){ 0 };
 }
 
 /* An IPv6 address may end with "%" and a number. A link-local one may name an
@@ -136,15 +140,11 @@ parse_ipv6(const char *text, struct in6_addr *ret_ip)
 	size_t n = strcspn(text, "%");
 	const char *zone = text + n + 1;
 
-	if (n >= sizeof(bare))
+	if (!text_copy_part(bare, sizeof(bare), text, n) ||
+	    inet_pton(AF_INET6, bare, ret_ip) != 1)
 		return false;
-	snprintf(bare, sizeof(bare), "%.*s", (int)n, text);
-	if (inet_pton(AF_INET6, bare, ret_ip) != 1)
-		return false;
-	return text[n] == '\0' ||
-	       (zone[0] != '\0' &&
-		   (IN6_IS_ADDR_LINKLOCAL(ret_ip) ||
-		       zone[strspn(zone, "0123456789")] == '\0'));
+	return text[n] == '\0' || text_has_only(zone, TEXT_DIGITS) ||
+	       (zone[0] != '\0' && IN6_IS_ADDR_LINKLOCAL(ret_ip));
 }
 
 /* Parses an address as getaddrinfo() does for the server: 0 is 0.0.0.0, and
@@ -152,7 +152,6 @@ parse_ipv6(const char *text, struct in6_addr *ret_ip)
 static struct hba_address
 parse_ip(const char *text)
 {
-	struct hba_address address = { 0 };
 	struct in_addr ipv4;
 	struct in6_addr ipv6;
 
@@ -161,15 +160,10 @@ parse_ip(const char *text)
 	 * follows it.
 	 */
 	if (strpbrk(text, " \t\n\v\f\r") != NULL)
-		return address;
-	if (inet_aton(text, &ipv4) != 0) {
-		address.nbytes = sizeof(ipv4);
-		memcpy(address.bytes, &ipv4, sizeof(ipv4));
-	} else if (parse_ipv6(text, &ipv6)) {
-		address.nbytes = sizeof(ipv6);
-		memcpy(address.bytes, &ipv6, sizeof(ipv6));
-	}
-	return address;
+		return (struct hba_address){ 0 };
+	if (inet_aton(text, &ipv4) != 0)
+		return address_of(&ipv4, sizeof(ipv4));
+	return address_of(&ipv6, parse_ipv6(text, &ipv6) ? sizeof(ipv6) : 0);
 }
 
 /* Makes a network mask of this many bits.  The mask is empty if the number is
@@ -202,30 +196,6 @@ is_within(const struct hba_address *host, const struct hba_address *net,
 	return true;
 }
 
-enum hba_locality
-hba_observe_locality(const char *address)
-{
-	enum hba_locality locality = HBA_REMOTE;
-	struct hba_address host = parse_ip(address);
-	struct ifaddrs *found = NULL;
-
-	if (host.nbytes == 0 || getifaddrs(&found) != 0)
-		return HBA_REMOTE;
-	for (const struct ifaddrs *at = found;
-	     at != NULL && locality != HBA_SAME_HOST; at = at->ifa_next) {
-		struct hba_address own = bytes_of(at->ifa_addr);
-		struct hba_address mask = bytes_of(at->ifa_netmask);
-
-		if (own.nbytes == host.nbytes &&
-		    memcmp(own.bytes, host.bytes, own.nbytes) == 0)
-			locality = HBA_SAME_HOST;
-		else if (mask.nbytes > 0 && is_within(&host, &own, &mask))
-			locality = HBA_SAME_NET;
-	}
-	freeifaddrs(found);
-	return locality;
-}
-
 static unsigned
 count_bits(const struct hba_address *mask)
 {
@@ -236,26 +206,51 @@ count_bits(const struct hba_address *mask)
 	return n;
 }
 
-unsigned
-hba_local_prefix(const char *address)
+/* Compares the address with this host's interfaces. *ret_prefix is that of the
+ * smallest network that contains it, or 0. */
+static enum hba_locality
+locate(const char *address, unsigned *ret_prefix)
 {
+	enum hba_locality locality = HBA_REMOTE;
 	struct hba_address host = parse_ip(address);
 	struct ifaddrs *found = NULL;
-	unsigned longest = 0;
 
-	if (getifaddrs(&found) != 0)
-		return 0;
+	*ret_prefix = 0;
+	if (host.nbytes == 0 || getifaddrs(&found) != 0)
+		return HBA_REMOTE;
 	for (const struct ifaddrs *at = found; at != NULL; at = at->ifa_next) {
 		struct hba_address own = bytes_of(at->ifa_addr);
 		struct hba_address mask = bytes_of(at->ifa_netmask);
-		unsigned bits = count_bits(&mask);
+		const unsigned bits = count_bits(&mask);
 
-		if (bits > longest && bits < own.nbytes * 8 &&
-		    is_within(&host, &own, &mask))
-			longest = bits;
+		if (!is_within(&host, &own, &mask))
+			continue;
+		if (memcmp(own.bytes, host.bytes, own.nbytes) == 0)
+			locality = HBA_SAME_HOST;
+		else if (mask.nbytes > 0 && locality == HBA_REMOTE)
+			locality = HBA_SAME_NET;
+		if (bits > *ret_prefix && bits < own.nbytes * 8)
+			*ret_prefix = bits;
 	}
 	freeifaddrs(found);
-	return longest;
+	return locality;
+}
+
+enum hba_locality
+hba_observe_locality(const char *address)
+{
+	unsigned prefix;
+
+	return locate(address, &prefix);
+}
+
+unsigned
+hba_local_prefix(const char *address)
+{
+	unsigned prefix;
+
+	(void)locate(address, &prefix);
+	return prefix;
 }
 
 /* The client against which a line is matched. */
@@ -323,19 +318,6 @@ parse_address(const char **at, const struct client *client,
 	return "";
 }
 
-static bool
-is_method(const char *text)
-{
-	static const char *const methods[] = { "trust", "reject", "md5",
-		"sha256", "sm3", "peer", "ident", "krb5", "gss", "sspi", "pam",
-		"ldap", "cert" };
-
-	for (size_t i = 0; i < sizeof(methods) / sizeof(methods[0]); i++)
-		if (strcmp(text, methods[i]) == 0)
-			return true;
-	return false;
-}
-
 /* Parses the columns after the connection type. Returns an error message, or ""
  * if the server would accept the line. */
 static const char *
@@ -346,8 +328,7 @@ parse_rest(const char **at, const char *type, const struct client *client,
 	bool is_from_there = false;
 	const char *error;
 
-	if (strcmp(type, "local") != 0 && strcmp(type, "host") != 0 &&
-	    strcmp(type, "hostssl") != 0 && strcmp(type, "hostnossl") != 0)
+	if (!text_has_word("local host hostssl hostnossl", type))
 		return _("it begins with neither local nor host");
 	line->databases = *at;
 	(void)next_field(at, "postgres", &databases);
@@ -361,7 +342,7 @@ parse_rest(const char **at, const char *type, const struct client *client,
 	}
 	line->method_at = *at + strspn(*at, " \t,");
 	if (!next_field(at, "", &method) || method.nwords > 1 ||
-	    !is_method(method.first.text))
+	    !text_has_word(METHODS, method.first.text))
 		return _("openGauss has no such method");
 	line->is_for_user = users.has_all || users.has_wanted;
 	line->needs_tls = strcmp(type, "hostssl") == 0;

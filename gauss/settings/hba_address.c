@@ -11,22 +11,13 @@
 #define LINE_MAX_BYTES 1024
 #define BLANKS         " \t"
 
-struct hba_output {
-	char *text;
-	size_t size, n;
-	bool ok, is_new;
-};
-
-static void
-append_text(struct hba_output *out, const char *text, size_t n)
+/* Returns the result of the functions in hba.h. */
+static ssize_t
+result_of(const struct text_buffer *out, bool has_changed)
 {
-	if (out->size - out->n <= n)
-		out->ok = false;
 	if (!out->ok)
-		return;
-	memcpy(out->text + out->n, text, n);
-	out->n += n;
-	out->text[out->n] = '\0';
+		return -1;
+	return has_changed ? (ssize_t)out->n : 0;
 }
 
 /* Returns the address in the line, where it is a whole word or is followed by a
@@ -53,20 +44,14 @@ static void
 translate_rule(const char *line, size_t n, const char *from, const char *to,
     char ret_line[LINE_MAX_BYTES])
 {
-	struct hba_output out = { ret_line, LINE_MAX_BYTES, 0, true, false };
-	const char *at;
+	struct text_buffer out = text_buffer_begin(ret_line, LINE_MAX_BYTES);
+	const char *rest = line, *end = line + n, *at;
 
-	while ((at = find_address(line, n, from)) != NULL) {
-		size_t before = (size_t)(at - line);
-
-		append_text(&out, line, before);
-		append_text(&out, to, strlen(to));
-		out.is_new = true;
-		line = at + strlen(from);
-		n -= before + strlen(from);
-	}
-	append_text(&out, line, n);
-	if (!out.ok || !out.is_new)
+	for (; (at = find_address(rest, (size_t)(end - rest), from)) != NULL;
+	     rest = at + strlen(from))
+		text_buffer_add(&out, "%.*s%s", (int)(at - rest), rest, to);
+	text_buffer_add(&out, "%.*s", (int)(end - rest), rest);
+	if (!out.ok || rest == line)
 		ret_line[0] = '\0';
 }
 
@@ -86,25 +71,22 @@ ssize_t
 hba_address_add(const char *text, const char *from, const char *to,
     char *ret_text, size_t size)
 {
-	struct hba_output out = { ret_text, size, 0, size > 0, false };
+	struct text_buffer out = text_buffer_begin(ret_text, size);
 	char rule[LINE_MAX_BYTES];
 	struct text_line line;
+	bool is_new = false;
 
-	while (text_next_line(&text, &line)) {
-		append_text(&out, line.at, line.length + line.has_newline);
+	while (out.ok && text_next_line(&text, &line)) {
+		text_buffer_add(&out, "%.*s", (int)(text - line.at), line.at);
 		translate_rule(line.at, line.length, from, to, rule);
-		if (rule[0] != '\0' && !has_line(text, rule) &&
-		    !has_line(ret_text, rule)) {
-			if (!line.has_newline)
-				append_text(&out, "\n", 1);
-			append_text(&out, rule, strlen(rule));
-			append_text(&out, "\n", 1);
-			out.is_new = true;
-		}
+		if (rule[0] == '\0' || has_line(text, rule) ||
+		    has_line(ret_text, rule))
+			continue;
+		text_buffer_add(
+		    &out, "%s%s\n", line.has_newline ? "" : "\n", rule);
+		is_new = true;
 	}
-	if (!out.ok)
-		return -1;
-	return out.is_new ? (ssize_t)out.n : 0;
+	return result_of(&out, is_new);
 }
 
 /* Writes the words of a rule, each followed by a blank. Returns "" for a
@@ -112,23 +94,13 @@ hba_address_add(const char *text, const char *from, const char *to,
 static void
 simplify_rule(const char *line, size_t n, char ret_rule[LINE_MAX_BYTES])
 {
-	struct hba_output out = { ret_rule, LINE_MAX_BYTES, 0, true, false };
-	const char *end = line + n;
+	struct text_buffer out = text_buffer_begin(ret_rule, LINE_MAX_BYTES);
 
-	ret_rule[0] = '\0';
-	while (line < end) {
-		size_t length = 0;
-
-		while (line + length < end &&
-		       strchr("\r" BLANKS, line[length]) == NULL)
-			length++;
-		if (line[0] == '#')
-			break;
-		if (length > 0) {
-			append_text(&out, line, length);
-			append_text(&out, " ", 1);
-		}
-		line += length + 1;
+	for (const char *end = line + n; line < end && *line != '#';
+	     line += n + 1) {
+		n = strcspn(line, "\r\n" BLANKS);
+		if (n > 0)
+			text_buffer_add(&out, "%.*s ", (int)n, line);
 	}
 	if (!out.ok)
 		ret_rule[0] = '\0';
@@ -141,17 +113,11 @@ write_rule(const char *user, const char *address, char ret_rule[LINE_MAX_BYTES])
 	    address, strchr(address, ':') != NULL ? "128" : "32");
 }
 
-static bool
-is_for_tcp(const char *rule)
-{
-	return strncmp(rule, "host", strlen("host")) == 0;
-}
-
 ssize_t
 hba_address_trust(const char *text, const char *user, const char *address,
     char *ret_text, size_t size)
 {
-	struct hba_output out = { ret_text, size, 0, size > 0, false };
+	struct text_buffer out = text_buffer_begin(ret_text, size);
 	char wanted[LINE_MAX_BYTES], rule[LINE_MAX_BYTES];
 	const char *place = NULL, *rest = text;
 	struct text_line line;
@@ -161,38 +127,34 @@ hba_address_trust(const char *text, const char *user, const char *address,
 		simplify_rule(line.at, line.length, rule);
 		if (strcmp(rule, wanted) == 0)
 			return 0;
-		if (place == NULL && is_for_tcp(rule))
+		if (place == NULL && text_starts(rule, "host"))
 			place = line.at;
 	}
 	if (place == NULL)
 		place = rest;
-	append_text(&out, text, (size_t)(place - text));
-	if (place > text && place[-1] != '\n')
-		append_text(&out, "\n", 1);
-	append_text(&out, wanted, strlen(wanted) - 1);
-	append_text(&out, "\n", 1);
-	append_text(&out, place, strlen(place));
-	return out.ok ? (ssize_t)out.n : -1;
+	text_buffer_add(&out, "%.*s%s%.*s\n%s", (int)(place - text), text,
+	    place > text && place[-1] != '\n' ? "\n" : "",
+	    (int)strlen(wanted) - 1, wanted, place);
+	return result_of(&out, true);
 }
 
 ssize_t
 hba_address_distrust(const char *text, const char *user, const char *address,
     char *ret_text, size_t size)
 {
-	struct hba_output out = { ret_text, size, 0, size > 0, false };
+	struct text_buffer out = text_buffer_begin(ret_text, size);
 	char unwanted[LINE_MAX_BYTES], rule[LINE_MAX_BYTES];
 	struct text_line line;
+	bool is_found = false;
 
 	write_rule(user, address, unwanted);
 	while (text_next_line(&text, &line)) {
 		simplify_rule(line.at, line.length, rule);
 		if (strcmp(rule, unwanted) == 0)
-			out.is_new = true;
+			is_found = true;
 		else
-			append_text(
-			    &out, line.at, line.length + line.has_newline);
+			text_buffer_add(
+			    &out, "%.*s", (int)(text - line.at), line.at);
 	}
-	if (!out.ok)
-		return -1;
-	return out.is_new ? (ssize_t)out.n : 0;
+	return result_of(&out, is_found);
 }

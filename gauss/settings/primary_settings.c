@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/settings/primary_settings.h"
 
-#include <arpa/inet.h>
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,7 +14,9 @@
 #include "gauss/settings/conf_change.h"
 #include "gauss/settings/hba.h"
 #include "gauss/settings/replconninfo.h"
+#include "lib/file.h"
 #include "lib/fnv1a.h"
+#include "lib/ip.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -48,8 +48,7 @@ read_copy(const char *resource, const char *name, char *ret_text, size_t size)
 }
 
 /*
- * Writes the openGauss version into conf. It is a comment line, so that older
- * GaussHA versions ignore it.
+ * Writes the openGauss version into conf, as a comment line.
  */
 static size_t
 put_release(const char *gausshome, uid_t uid, gid_t gid, char *conf)
@@ -64,17 +63,9 @@ put_release(const char *gausshome, uid_t uid, gid_t gid, char *conf)
 bool
 primary_settings_release(const char *conf, char ret_name[RELEASE_NAME_MAX])
 {
-	size_t n;
-
-	if (strncmp(conf, RELEASE, strlen(RELEASE)) != 0)
-		return false;
-	conf += strlen(RELEASE);
-	n = strcspn(conf, "\n");
-	if (n == 0 || n >= RELEASE_NAME_MAX)
-		return false;
-	memcpy(ret_name, conf, n);
-	ret_name[n] = '\0';
-	return true;
+	return text_starts(conf, RELEASE) &&
+	       text_find_value(conf, RELEASE, ret_name, RELEASE_NAME_MAX) &&
+	       ret_name[0] != '\0';
 }
 
 static size_t
@@ -90,12 +81,11 @@ put_system_identifier(const struct last_run *last, char *conf)
 bool
 primary_settings_name_other_database(const char *conf, uint64_t own)
 {
-	uint64_t named = 0;
-	struct text_line line;
+	char text[32];
+	const uint64_t named = text_find_value(conf, SYSTEM, text, sizeof(text))
+				   ? strtoull(text, NULL, 10)
+				   : 0;
 
-	while (named == 0 && text_next_line(&conf, &line))
-		if (strncmp(line.at, SYSTEM, strlen(SYSTEM)) == 0)
-			named = strtoull(line.at + strlen(SYSTEM), NULL, 10);
 	return named != 0 && own != 0 && named != own;
 }
 
@@ -183,11 +173,10 @@ static bool
 refuse_large(const char *datadir, const char *name, off_t limit,
     struct primary_settings *ret_settings)
 {
-	char path[PATH_MAX + 32];
 	struct stat st;
 
-	snprintf(path, sizeof(path), "%s/%s", datadir, name);
-	if (stat(path, &st) != 0 || st.st_size < limit)
+	if (stat(PATH_OF("%s/%s", datadir, name), &st) != 0 ||
+	    st.st_size < limit)
 		return false;
 	memset(ret_settings, 0, sizeof(*ret_settings));
 	/*
@@ -260,11 +249,7 @@ field(const char *value, const char *side, const char *name, char *ret_field,
 		return false;
 	at += strlen(key);
 	n = strcspn(at, " \t");
-	if (n == 0 || n >= size)
-		return false;
-	memcpy(ret_field, at, n);
-	ret_field[n] = '\0';
-	return true;
+	return n > 0 && text_copy_part(ret_field, size, at, n);
 }
 
 static bool
@@ -283,11 +268,10 @@ parse_end(const char *value, const char *side, struct channel_end *ret_end)
 static bool
 is_same_host(const char *a, const char *b)
 {
-	unsigned char x[16], y[16];
+	struct ip x, y;
 
-	if (inet_pton(AF_INET6, a, x) == 1 && inet_pton(AF_INET6, b, y) == 1)
-		return memcmp(x, y, sizeof(x)) == 0;
-	return strcasecmp(a, b) == 0;
+	return ip_parse(a, &x) && ip_parse(b, &y) ? ip_equal(&x, &y)
+						  : strcasecmp(a, b) == 0;
 }
 
 static bool
@@ -322,7 +306,6 @@ primary_settings_are_of_other_host(
     const char *conf, const struct standby_node *node)
 {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX], host[64];
-	unsigned char bytes[16];
 	struct text_line line;
 	bool has_other = false;
 
@@ -332,8 +315,7 @@ primary_settings_are_of_other_host(
 			continue;
 		if (is_own(node, host))
 			return false;
-		has_other |= inet_pton(AF_INET, host, bytes) == 1 ||
-			     inet_pton(AF_INET6, host, bytes) == 1;
+		has_other |= ip_parse(host, &(struct ip){ 0 });
 	}
 	return has_other && node->naddresses > 0;
 }
@@ -408,13 +390,6 @@ put_addresses(struct settings_output *out, const char *name, const char *value,
 	put_setting(out, name, text);
 }
 
-static bool
-has_addresses(const char *name)
-{
-	return strcasecmp(name, "listen_addresses") == 0 ||
-	       strcasecmp(name, "local_bind_address") == 0;
-}
-
 bool
 primary_settings_adapt(const char *conf, const struct standby_node *node,
     char *ret_conf, size_t size, struct why *why)
@@ -433,7 +408,8 @@ primary_settings_adapt(const char *conf, const struct standby_node *node,
 	while (parse_line(&conf, &line, name, value)) {
 		if (strcasecmp(name, "application_name") == 0)
 			continue;
-		if (has_addresses(name))
+		if (text_has_word_any_case(
+			"listen_addresses local_bind_address", name))
 			put_addresses(&out, name, value, &primary, &here);
 		else if (!is_peer(name))
 			text_append(ret_conf, size, "%.*s\n", (int)line.length,

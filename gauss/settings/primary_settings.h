@@ -38,10 +38,7 @@ struct primary_files {
 };
 
 enum piece_kind {
-	/*
-	 * The message neither carries nor requests a piece of a file. GaussHA
-	 * 0.5.0 sends only such messages.
-	 */
+	/* The message neither carries nor requests a piece of a file. */
 	PIECE_NONE,
 	/* A request from a node that accepts the files in pieces. */
 	PIECE_WANTED,

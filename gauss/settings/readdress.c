@@ -2,7 +2,6 @@
 #include "gauss/settings/readdress.h"
 
 #include <errno.h>
-#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -12,6 +11,7 @@
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/hba.h"
 #include "gauss/settings/replconninfo.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 #define HBA     "pg_hba.conf"
@@ -32,12 +32,7 @@ struct readdress_peers {
 bool
 readdress_is_host(const char *text)
 {
-	static const char letters[] = "abcdefghijklmnopqrstuvwxyz"
-				      "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-				      "0123456789.:-";
-
-	return text[0] != '\0' && strlen(text) < 64 &&
-	       text[strspn(text, letters)] == '\0';
+	return strlen(text) < 64 && text_has_only(text, TEXT_ALNUM ".:-");
 }
 
 /* Replaces the remote host in a replconninfo value; returns false if the value
@@ -46,30 +41,32 @@ static bool
 replace_host(const char *value, const char *from, const char *to,
     char ret_value[CONF_VALUE_MAX])
 {
-	const char *at = strstr(value, REMOTE);
+	const char *at = text_after(value, REMOTE);
 	size_t n;
 
 	if (at == NULL)
 		return false;
-	at += strlen(REMOTE);
 	n = strcspn(at, " ");
 	return n == strlen(from) && strncmp(at, from, n) == 0 &&
 	       snprintf(ret_value, CONF_VALUE_MAX, "%.*s%s%s",
 		   (int)(at - value), value, to, at + n) < CONF_VALUE_MAX;
 }
 
-static bool
-read_peers(const struct instance *instance, struct readdress_peers *ret_peers,
-    struct why *why)
+/* The result is valid until the next call, and NULL on failure. */
+static const struct readdress_peers *
+read_peers(const struct instance *instance, struct why *why)
 {
+	static struct readdress_peers peers;
+
 	for (unsigned i = 0; i < PEERS_MAX; i++) {
-		snprintf(ret_peers->names[i], sizeof(ret_peers->names[i]),
+		snprintf(peers.names[i], sizeof(peers.names[i]),
 		    "replconninfo%u", i + 1);
-		ret_peers->settings[i] =
-		    (struct conf_setting){ .name = ret_peers->names[i] };
+		peers.settings[i].name = peers.names[i];
 	}
 	return conf_file_read(
-	    instance, "postgresql.conf", ret_peers->settings, PEERS_MAX, why);
+		   instance, "postgresql.conf", peers.settings, PEERS_MAX, why)
+		   ? &peers
+		   : NULL;
 }
 
 /*
@@ -79,10 +76,7 @@ read_peers(const struct instance *instance, struct readdress_peers *ret_peers,
 static const char *
 find_host(const struct readdress_peers *peers, unsigned i)
 {
-	const struct conf_setting *setting = &peers->settings[i];
-	const char *at = setting->found ? strstr(setting->value, REMOTE) : NULL;
-
-	return at == NULL ? NULL : at + strlen(REMOTE);
+	return text_after(peers->settings[i].value, REMOTE);
 }
 
 static bool
@@ -95,19 +89,17 @@ is_for(const struct readdress_peers *peers, unsigned i, const char *host)
 }
 
 static bool
-replace_peer(const struct instance *instance, const char *from, const char *to,
+replace_peer(const struct instance *instance,
+    const struct readdress_peers *peers, const char *from, const char *to,
     struct moment deadline, struct why *why)
 {
-	static struct readdress_peers peers;
 	char value[CONF_VALUE_MAX];
 
-	if (!read_peers(instance, &peers, why))
-		return false;
 	for (unsigned i = 0; i < PEERS_MAX; i++)
-		if (peers.settings[i].found &&
-		    replace_host(peers.settings[i].value, from, to, value) &&
+		if (peers->settings[i].found &&
+		    replace_host(peers->settings[i].value, from, to, value) &&
 		    !conf_change(
-			instance, peers.names[i], value, deadline, why))
+			instance, peers->names[i], value, deadline, why))
 			return false;
 	return true;
 }
@@ -159,24 +151,21 @@ copy_peer(const struct readdress_peers *peers, const char *to,
 }
 
 static bool
-add_peer(const struct instance *instance, const char *to,
-    struct moment deadline, struct why *why)
+add_peer(const struct instance *instance, const struct readdress_peers *peers,
+    const char *to, struct moment deadline, struct why *why)
 {
-	static struct readdress_peers peers;
 	char value[CONF_VALUE_MAX];
 	unsigned unused = PEERS_MAX;
 
-	if (!read_peers(instance, &peers, why))
-		return false;
 	for (unsigned i = PEERS_MAX; i-- > 0;) {
-		if (is_for(&peers, i, to))
+		if (is_for(peers, i, to))
 			return true;
-		if (find_host(&peers, i) == NULL)
+		if (find_host(peers, i) == NULL)
 			unused = i;
 	}
-	if (unused < PEERS_MAX && copy_peer(&peers, to, value))
+	if (unused < PEERS_MAX && copy_peer(peers, to, value))
 		return conf_change(
-		    instance, peers.names[unused], value, deadline, why);
+		    instance, peers->names[unused], value, deadline, why);
 	return why_fail(why, "%s",
 	    unused == PEERS_MAX ? "replconninfo1 to 8 are all in use"
 				: "no replconninfo names another node");
@@ -203,36 +192,23 @@ refill_first(const struct instance *instance,
  * server without any replconninfo does not replicate.
  */
 static bool
-remove_peer(const struct instance *instance, const char *from,
+remove_peer(const struct instance *instance,
+    const struct readdress_peers *peers, const char *from,
     struct moment deadline, struct why *why)
 {
-	static struct readdress_peers peers;
 	unsigned nothers = 0;
 
-	if (!read_peers(instance, &peers, why))
-		return false;
 	for (unsigned i = 0; i < PEERS_MAX; i++)
 		nothers +=
-		    find_host(&peers, i) != NULL && !is_for(&peers, i, from);
+		    find_host(peers, i) != NULL && !is_for(peers, i, from);
 	if (nothers == 0)
 		return true;
 	for (unsigned i = 1; i < PEERS_MAX; i++)
-		if (is_for(&peers, i, from) &&
-		    !conf_change(instance, peers.names[i], "", deadline, why))
+		if (is_for(peers, i, from) &&
+		    !conf_change(instance, peers->names[i], "", deadline, why))
 			return false;
-	return !is_for(&peers, 0, from) ||
-	       refill_first(instance, &peers, from, deadline, why);
-}
-
-static bool
-change_peers(const struct instance *instance, const char *from, const char *to,
-    struct moment deadline, struct why *why)
-{
-	if (from[0] == '\0')
-		return add_peer(instance, to, deadline, why);
-	if (to[0] == '\0')
-		return remove_peer(instance, from, deadline, why);
-	return replace_peer(instance, from, to, deadline, why);
+	return !is_for(peers, 0, from) ||
+	       refill_first(instance, peers, from, deadline, why);
 }
 
 bool
@@ -240,17 +216,17 @@ readdress_mark_cascade(const struct instance *instance, const char *host,
     bool is_cascade, struct moment deadline, struct why *why)
 {
 	char plain[CONF_VALUE_MAX], value[CONF_VALUE_MAX + sizeof(MARK)];
-	static struct readdress_peers peers;
+	const struct readdress_peers *peers = read_peers(instance, why);
 	unsigned i = 0;
 	size_t n;
 
-	if (!read_peers(instance, &peers, why))
+	if (peers == NULL)
 		return false;
-	while (i < PEERS_MAX && !is_for(&peers, i, host))
+	while (i < PEERS_MAX && !is_for(peers, i, host))
 		i++;
 	if (i == PEERS_MAX)
 		return true;
-	strcpy(plain, peers.settings[i].value);
+	strcpy(plain, peers->settings[i].value);
 	remove_mark(plain);
 	remove_text(plain, " iscascade=false");
 	/*
@@ -260,22 +236,9 @@ readdress_mark_cascade(const struct instance *instance, const char *host,
 	n = strcspn(plain, ",");
 	snprintf(value, sizeof(value), "%.*s%s%s", (int)n, plain,
 	    is_cascade ? MARK : "", plain + n);
-	return strcmp(value, peers.settings[i].value) == 0 ||
-	       (conf_change(instance, peers.names[i], value, deadline, why) &&
+	return strcmp(value, peers->settings[i].value) == 0 ||
+	       (conf_change(instance, peers->names[i], value, deadline, why) &&
 		   conf_change_reload_twice(instance, why));
-}
-
-static ssize_t
-edit_rules(const struct instance *instance, const char *text, const char *from,
-    const char *to, char *ret_text, size_t size)
-{
-	if (from[0] == '\0')
-		return hba_address_trust(
-		    text, instance->owner, to, ret_text, size);
-	if (to[0] == '\0')
-		return hba_address_distrust(
-		    text, instance->owner, from, ret_text, size);
-	return hba_address_add(text, from, to, ret_text, size);
 }
 
 /* Returns 0 or -errno; -EAGAIN if another program has changed the file. */
@@ -288,7 +251,14 @@ try_rules(const struct instance *instance, const char *from, const char *to,
 
 	if (n < 0)
 		return (int)n;
-	n = edit_rules(instance, text, from, to, changed, sizeof(changed));
+	if (from[0] == '\0')
+		n = hba_address_trust(
+		    text, instance->owner, to, changed, sizeof(changed));
+	else if (to[0] == '\0')
+		n = hba_address_distrust(
+		    text, instance->owner, from, changed, sizeof(changed));
+	else
+		n = hba_address_add(text, from, to, changed, sizeof(changed));
 	if (n <= 0)
 		return n < 0 ? -EFBIG : 0;
 	return conf_change_file(instance, HBA, text, changed, deadline);
@@ -298,22 +268,30 @@ static bool
 change_rules(const struct instance *instance, const char *from, const char *to,
     struct moment deadline, struct why *why)
 {
-	char path[PATH_MAX + sizeof(HBA)];
 	int error;
 
 	do
 		error = try_rules(instance, from, to, deadline);
 	while (error == -EAGAIN && moment_left_ms(deadline, moment_now()) > 0);
-	snprintf(path, sizeof(path), "%s/" HBA, instance->datadir);
-	return error == 0 ||
-	       why_fail(why, "cannot change %s: %s", path, strerror(-error));
+	return error == 0 || why_fail(why, "cannot change %s: %s",
+				 OWNER_PATH(instance, HBA), strerror(-error));
 }
 
 bool
 readdress(const struct instance *instance, const char *from, const char *to,
     struct moment deadline, struct why *why)
 {
-	return change_peers(instance, from, to, deadline, why) &&
-	       change_rules(instance, from, to, deadline, why) &&
+	const struct readdress_peers *peers = read_peers(instance, why);
+	bool ok;
+
+	if (peers == NULL)
+		return false;
+	if (from[0] == '\0')
+		ok = add_peer(instance, peers, to, deadline, why);
+	else if (to[0] == '\0')
+		ok = remove_peer(instance, peers, from, deadline, why);
+	else
+		ok = replace_peer(instance, peers, from, to, deadline, why);
+	return ok && change_rules(instance, from, to, deadline, why) &&
 	       conf_change_reload_twice(instance, why);
 }

@@ -1,16 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/settings/regions.h"
 
-#include <arpa/inet.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "gauss/settings/replconninfo.h"
+#include "lib/ip.h"
 #include "lib/text.h"
 #include "lib/why.h"
-
-#define LETTERS                                                                \
-	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"
 
 int
 regions_find(const struct regions *regions, const char *host)
@@ -26,11 +23,9 @@ static bool
 add_host(struct regions *regions, struct regions_side *side, const char *host,
     struct why *why)
 {
-	struct in6_addr address;
+	struct ip address;
 
-	if (strlen(host) >= REGIONS_HOST_MAX ||
-	    (inet_pton(AF_INET, host, &address) != 1 &&
-		inet_pton(AF_INET6, host, &address) != 1))
+	if (strlen(host) >= REGIONS_HOST_MAX || !ip_parse(host, &address))
 		why_set(why, "regions: %.64s is no IP address", host);
 	else if (regions_find(regions, host) >= 0)
 		why_set(why, "regions: %s occurs twice", host);
@@ -49,7 +44,7 @@ static bool
 parse_side(char *word, struct regions *regions, struct regions_side *side,
     struct why *why)
 {
-	size_t n = strspn(word, LETTERS);
+	size_t n = strspn(word, TEXT_ALNUM "_-");
 	char *rest;
 
 	if (n == 0 || n >= REGIONS_NAME_MAX || word[n] != '=')

@@ -3,11 +3,11 @@
 
 #include <stddef.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "gauss/instance.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 struct pair {
@@ -19,9 +19,7 @@ struct pair {
 static const char *
 skip_blanks(const char *p)
 {
-	while (*p == ' ')
-		p++;
-	return p;
+	return p + strspn(p, " ");
 }
 
 /* Copies one word; returns NULL if it is empty or does not fit. */
@@ -30,11 +28,7 @@ parse_token(const char *p, char *ret_token, size_t size)
 {
 	size_t n = strcspn(p, " =,");
 
-	if (n == 0 || n >= size)
-		return NULL;
-	memcpy(ret_token, p, n);
-	ret_token[n] = '\0';
-	return p + n;
+	return n > 0 && text_copy_part(ret_token, size, p, n) ? p + n : NULL;
 }
 
 /* Parses "key=value"; returns NULL for anything else. */
@@ -56,11 +50,7 @@ parse_pair(const char *p, struct pair *ret_pair)
 static bool
 is_host(const char *text)
 {
-	static const char letters[] = "abcdefghijklmnopqrstuvwxyz"
-				      "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-				      "-_.:%";
-
-	return text[0] != '-' && strspn(text, letters) == strlen(text);
+	return text[0] != '-' && text_has_only(text, TEXT_ALNUM "-_.:%");
 }
 
 /*

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/settings/replication_access.h"
 
-#include <arpa/inet.h>
 #include <string.h>
 
+#include "lib/ip.h"
 #include "lib/text.h"
 
 bool
 replication_access_is_valid(const char *value)
 {
 	char tokens[REPLICATION_ACCESS_MAX], *rest;
-	struct in6_addr address;
+	struct ip address;
 	const char *token;
 	unsigned n = 0;
 
@@ -24,8 +24,7 @@ replication_access_is_valid(const char *value)
 		return false;
 	while ((token = strtok_r(NULL, " ", &rest)) != NULL)
 		if (++n > REPLICATION_ACCESS_ADDRESSES ||
-		    (inet_pton(AF_INET, token, &address) != 1 &&
-			inet_pton(AF_INET6, token, &address) != 1))
+		    !ip_parse(token, &address))
 			return false;
 	return true;
 }

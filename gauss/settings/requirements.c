@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/settings/requirements.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <netdb.h>
 #include <stdio.h>
@@ -16,18 +15,20 @@
 #include "gauss/files/small_file.h"
 #include "gauss/files/volumes.h"
 #include "gauss/instance.h"
+#include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/hba.h"
 #include "gauss/settings/setting_table.h"
 #include "gauss/settings/setting_table_observe.h"
 #include "lib/certificate.h"
+#include "lib/file.h"
 #include "lib/fnv1a.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
-#define FULL_PATH_MAX (PATH_MAX + CONF_VALUE_MAX + 64)
-#define PEM_HEAD_MAX  32768
-#define SEPARATORS    ", \t\""
+#define PEM_HEAD_MAX 32768
+#define SEPARATORS   ", \t\""
 
 struct examination {
 	const struct instance *instance;
@@ -39,6 +40,10 @@ value_of(const struct examination *exam, const char *setting)
 {
 	return setting_table_text(&exam->facts, setting);
 }
+
+/* The path of the file that a setting names. */
+#define PATH_IN(exam, setting)                                                 \
+	OWNER_PATH((exam)->instance, value_of(exam, setting))
 
 static void
 stamp_line(const struct conf_entry *entry, void *context)
@@ -57,13 +62,12 @@ stamp_line(const struct conf_entry *entry, void *context)
 static uint32_t
 stamp_programs(const struct instance *instance)
 {
-	char server[PATH_MAX + 16], libraries[PATH_MAX + 16];
-	const char *const paths[] = { server, libraries, "/etc/ld.so.cache" };
+	const char *const paths[] = { PATH_OF("%s/bin/gaussdb",
+					  instance->gausshome),
+		PATH_OF("%s/lib", instance->gausshome), "/etc/ld.so.cache" };
 	uint32_t stamp = fnv1a(instance->datadir);
 	struct stat st;
 
-	snprintf(server, sizeof(server), "%s/bin/gaussdb", instance->gausshome);
-	snprintf(libraries, sizeof(libraries), "%s/lib", instance->gausshome);
 	for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++)
 		if (stat(paths[i], &st) == 0)
 			stamp = fnv1a_add(stamp, (const char *)&st.st_ctim,
@@ -71,23 +75,13 @@ stamp_programs(const struct instance *instance)
 	return stamp;
 }
 
-static void
-locate_file(const struct examination *exam, const char *name,
-    char ret_path[FULL_PATH_MAX])
-{
-	snprintf(ret_path, FULL_PATH_MAX, "%s%s%s",
-	    name[0] == '/' ? "" : exam->instance->datadir,
-	    name[0] == '/' ? "" : "/", name);
-}
-
 /* Each of the following checks returns false and sets *why for a fault. */
 
 static bool
 is_accessible(const char *path, int mode, struct why *why)
 {
-	if (access(path, mode) == 0)
-		return true;
-	return why_fail(why, "%s: %s", path, strerror(errno));
+	return access(path, mode) == 0 ||
+	       why_fail(why, "%s: %s", path, strerror(errno));
 }
 
 /* Checks the file's mode as openGauss does, for certificates as well as
@@ -114,28 +108,22 @@ is_private(const char *path, struct why *why)
 static bool
 has_key_password(const struct examination *exam, struct why *why)
 {
-	static const char *const names[] = { "server.key.cipher",
-		"server.key.rand" };
 	const char *key = value_of(exam, "ssl_key_file");
-	int n = key[0] == '/' ? (int)(strrchr(key, '/') + 1 - key) : 0;
-	char name[CONF_VALUE_MAX + 32], path[FULL_PATH_MAX];
+	const char *directory =
+	    key[0] == '/'
+		? PATH_OF("%.*s", (int)(file_basename(key) - key) - 1, key)
+		: exam->instance->datadir;
 
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-		snprintf(name, sizeof(name), "%.*s%s", n, key, names[i]);
-		locate_file(exam, name, path);
-		if (!is_private(path, why))
-			return false;
-	}
-	return true;
+	return is_private(PATH_OF("%s/server.key.cipher", directory), why) &&
+	       is_private(PATH_OF("%s/server.key.rand", directory), why);
 }
 
 static bool
 read_pem_file(const struct examination *exam, const char *setting,
     char ret_text[PEM_HEAD_MAX], struct why *why)
 {
-	char path[FULL_PATH_MAX];
+	const char *path = PATH_IN(exam, setting);
 
-	locate_file(exam, value_of(exam, setting), path);
 	if (!is_private(path, why))
 		return false;
 	if (small_file_read_head("/", path, ret_text, PEM_HEAD_MAX) < 0 ||
@@ -198,54 +186,37 @@ static unsigned
 find_plain_rule(const struct examination *exam)
 {
 	static char text[CONF_FILE_HBA_MAX];
-	char path[FULL_PATH_MAX];
+	const char *path = PATH_IN(exam, "hba_file");
 
-	locate_file(exam, value_of(exam, "hba_file"), path);
 	return small_file_read("/", path, text, sizeof(text)) < 0
 		   ? 0
 		   : hba_find_plain_rule(text);
 }
 
+/* Write access is not checked, because the agent's check of the disk reports a
+ * read-only file system. */
 static bool
-has_program(const struct examination *exam, struct why *why)
+has_data(const struct instance *instance, enum start_cause *ret_cause,
+    struct why *why)
 {
-	char path[FULL_PATH_MAX];
+	const char *control = OWNER_PATH(instance, "global/pg_control");
+	const char *wal = OWNER_PATH(instance, "pg_xlog");
+	const int error = access(control, R_OK) == 0 ? 0 : errno;
+	SCOPED_LISTING entry = file_list(wal);
+	const int first = error != 0 ? error : entry.error;
 
-	snprintf(
-	    path, sizeof(path), "%s/bin/gaussdb", exam->instance->gausshome);
-	return is_accessible(path, X_OK, why);
-}
-
-/*
- * Checks that pg_control is readable. Write access is not checked, because the
- * agent's check of the disk already reports a read-only file system.
- */
-static bool
-has_control_file(const struct examination *exam, struct why *why)
-{
-	char path[FULL_PATH_MAX];
-
-	locate_file(exam, "global/pg_control", path);
-	return is_accessible(path, R_OK, why);
-}
-
-static bool
-has_wal(const struct examination *exam, struct why *why)
-{
-	const struct dirent *entry;
-	char path[FULL_PATH_MAX];
-	bool is_found = false;
-	DIR *directory;
-
-	locate_file(exam, "pg_xlog", path);
-	directory = opendir(path);
-	if (directory == NULL)
-		return is_accessible(path, R_OK, why);
-	while (!is_found && (entry = readdir(directory)) != NULL)
-		is_found = entry->d_name[0] == '0';
-	closedir(directory);
-	why_set(why, "%s has no WAL files", path);
-	return is_found;
+	if (first == EACCES || first == EIO)
+		*ret_cause = START_CAUSE_FILES;
+	else if (first == 0 || error == ENOENT || error == ENOTDIR)
+		*ret_cause = START_CAUSE_DAMAGE;
+	if (error != 0)
+		return why_fail(why, "%s: %s", control, strerror(error));
+	if (entry.error != 0)
+		return is_accessible(wal, R_OK, why);
+	while (file_list_next(&entry))
+		if (entry.name[0] == '0')
+			return true;
+	return why_fail(why, "%s has no WAL files", wal);
 }
 
 /* Checks pg_hba.conf. *why does not quote the faulty line, which may contain an
@@ -254,9 +225,8 @@ static bool
 has_valid_rules(const struct examination *exam, struct why *why)
 {
 	static char text[CONF_FILE_HBA_MAX];
-	char path[FULL_PATH_MAX];
+	const char *path = PATH_IN(exam, "hba_file");
 
-	locate_file(exam, value_of(exam, "hba_file"), path);
 	if (small_file_read("/", path, text, sizeof(text)) < 0)
 		return is_accessible(path, R_OK, why);
 	if (hba_allows_start(
@@ -274,8 +244,8 @@ static bool
 has_library(const struct examination *exam, const char *name, struct why *why)
 {
 	static const char prefix[] = "$libdir/";
-	char directory[PATH_MAX + 32] = "", path[FULL_PATH_MAX];
-	bool is_in_libdir = strncmp(name, prefix, strlen(prefix)) == 0;
+	char directory[PATH_MAX + 32] = "";
+	bool is_in_libdir = text_starts(name, prefix);
 
 	if (is_in_libdir)
 		name += strlen(prefix);
@@ -294,11 +264,8 @@ has_library(const struct examination *exam, const char *name, struct why *why)
 		    access(directory, X_OK) != 0)
 			return true;
 	}
-	snprintf(path, sizeof(path), "%s%s", directory, name);
-	if (access(path, R_OK) == 0)
-		return true;
-	snprintf(path, sizeof(path), "%s%s.so", directory, name);
-	return is_accessible(path, R_OK, why);
+	return access(PATH_OF("%s%s", directory, name), R_OK) == 0 ||
+	       is_accessible(PATH_OF("%s%s.so", directory, name), R_OK, why);
 }
 
 /* Checks a library of local_preload_libraries. If it is missing, every session
@@ -306,11 +273,10 @@ has_library(const struct examination *exam, const char *name, struct why *why)
 static bool
 has_plugin(const struct examination *exam, const char *name, struct why *why)
 {
-	char path[CONF_VALUE_MAX + 16];
-
-	snprintf(path, sizeof(path), "%s%s",
-	    strchr(name, '/') == NULL ? "$libdir/plugins/" : "", name);
-	return has_library(exam, path, why);
+	return has_library(exam,
+	    PATH_OF("%s%s", strchr(name, '/') == NULL ? "$libdir/plugins/" : "",
+		name),
+	    why);
 }
 
 /*
@@ -325,7 +291,7 @@ has_address(const struct examination *exam, const char *text, struct why *why)
 		.ai_socktype = SOCK_DGRAM };
 	struct addrinfo *found;
 	bool is_foreign;
-	int fd;
+	SCOPED_FD fd = -1;
 
 	(void)exam;
 	if (getaddrinfo(text, NULL, &hints, &found) != 0)
@@ -334,8 +300,6 @@ has_address(const struct examination *exam, const char *text, struct why *why)
 	is_foreign = fd >= 0 &&
 		     bind(fd, found->ai_addr, found->ai_addrlen) != 0 &&
 		     errno == EADDRNOTAVAIL;
-	if (fd >= 0)
-		close(fd);
 	freeaddrinfo(found);
 	why_set(why, "%s is no address of this node", text);
 	return !is_foreign;
@@ -362,15 +326,14 @@ static bool
 has_nvm_file(const struct examination *exam, struct why *why)
 {
 	const char *name = value_of(exam, "nvm_file_path");
-	char path[FULL_PATH_MAX];
 
 	if (!conf_value_is_on(value_of(exam, "enable_nvm")) ||
 	    setting_table_number(&exam->facts, "nvm_buffers") <= 0)
 		return true;
-	locate_file(exam, name, path);
 	why_set(
 	    why, "enable_nvm is on, but nvm_file_path names no writable file");
-	return name[0] != '\0' && access(path, R_OK | W_OK) == 0;
+	return name[0] != '\0' &&
+	       access(OWNER_PATH(exam->instance, name), R_OK | W_OK) == 0;
 }
 
 static bool
@@ -388,7 +351,10 @@ has_no_fatal_value(const struct examination *exam, struct why *why)
 static bool
 could_start(const struct examination *exam, struct why *why)
 {
-	return has_program(exam, why) && has_valid_rules(exam, why) &&
+	return is_accessible(
+		   PATH_OF("%s/bin/gaussdb", exam->instance->gausshome), X_OK,
+		   why) &&
+	       has_valid_rules(exam, why) &&
 	       has_each(exam, "shared_preload_libraries", has_library, why) &&
 	       has_each(exam, "local_preload_libraries", has_plugin, why) &&
 	       (strchr(value_of(exam, "listen_addresses"), '*') != NULL ||
@@ -418,7 +384,7 @@ examine_all(const struct instance *instance, const void *argument,
 	conf_walk(instance, argument, stamp_line, result);
 	setting_table_observe(instance, argument, &exam.facts);
 	examine_volumes(instance, argument, deadline, &result->start);
-	if (!has_control_file(&exam, &why) || !has_wal(&exam, &why))
+	if (!has_data(instance, &result->damage, &why))
 		decide_defect_add(&result->start, DEFECT_DAMAGE, why.text);
 	if (!could_start(&exam, &why))
 		decide_defect_add(&result->start, DEFECT_START, why.text);

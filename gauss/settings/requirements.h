@@ -17,12 +17,14 @@
 #include <stdint.h>
 
 #include "gauss/defect.h"
+#include "gauss/log/server_log.h"
 #include "lib/moment.h"
 
 struct instance;
 
 struct requirements {
 	struct defect start; /* why the server would not start, or must not */
+	enum start_cause damage; /* what a DEFECT_DAMAGE there is due to */
 	struct defect tls;
 	struct tls_risks risks;
 	/* A hash of the settings and of the server's program. It ignores

@@ -543,8 +543,7 @@ static const struct setting_row rows[] = {
 	/*
 	 * These settings are specific to a node too, but a standby's values are
 	 * overwritten when it receives the primary's postgresql.conf. The first
-	 * row exempts one setting from the pattern "*_directory". That setting
-	 * may differ between nodes, because GaussHA 0.6.0 does not compare it.
+	 * row exempts one setting from the pattern "*_directory". That setting may differ between nodes, because 0.8.0 does not compare it.
 	 */
 	{ "enable_access_server_directory", .may_differ = true },
 	{ "*_directory", .refusal = is_copied },

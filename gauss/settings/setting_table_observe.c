@@ -10,23 +10,23 @@
 #include <unistd.h>
 
 #include "gauss/files/mot_files.h"
-#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/settings/setting_table.h"
+#include "lib/file.h"
+#include "lib/text.h"
 
 #define HUGE_PAGES "/sys/kernel/mm/hugepages"
 
 /* Returns the number after the label in a file of the kernel, or 0. */
 static double
-read_number(const char *directory, const char *file, const char *label)
+read_number(const char *path, const char *label)
 {
 	char text[8192];
-	const char *found;
+	const char *found = file_read(path, text, sizeof(text)) < 0
+				? NULL
+				: text_after(text, label);
 
-	if (small_file_read(directory, file, text, sizeof(text)) < 0)
-		return 0;
-	found = strstr(text, label);
-	return found == NULL ? 0 : strtod(found + strlen(label), NULL);
+	return found == NULL ? 0 : strtod(found, NULL);
 }
 
 /* Returns the last number of a list plus one, such as 8 for "0-3,6-7", or 0 if
@@ -35,9 +35,9 @@ static unsigned
 read_list_end(const char *file)
 {
 	char text[4096];
-	ssize_t n =
-	    small_file_read("/sys/devices/system", file, text, sizeof(text)) -
-	    1;
+	ssize_t n = file_read(PATH_OF("/sys/devices/system/%s", file), text,
+			sizeof(text)) -
+		    1;
 
 	if (n <= 0)
 		return 0;
@@ -58,15 +58,15 @@ observe_huge_pages(struct setting_facts *facts)
 	char pool[128];
 
 	if (wanted_kb <= 0)
-		wanted_kb = read_number("/proc", "meminfo", "Hugepagesize:");
+		wanted_kb = read_number("/proc/meminfo", "Hugepagesize:");
 	while (kb < wanted_kb)
 		kb *= 2;
 	snprintf(pool, sizeof(pool), HUGE_PAGES "/hugepages-%.16gkB", kb);
 	facts->knows_huge_pages = access("/sys/kernel/mm", X_OK) == 0;
 	facts->huge_bytes =
 	    kb * 1024 *
-	    (read_number(pool, "nr_hugepages", "") +
-		read_number(pool, "nr_overcommit_hugepages", ""));
+	    (read_number(PATH_OF("%s/nr_hugepages", pool), "") +
+		read_number(PATH_OF("%s/nr_overcommit_hugepages", pool), ""));
 }
 
 static void
@@ -80,9 +80,9 @@ observe_host(struct setting_facts *facts)
 		facts->memory_bytes =
 		    ((double)host.totalram + (double)host.totalswap) *
 		    host.mem_unit;
-	facts->segment_bytes = read_number("/proc/sys", "kernel/shmmax", "");
+	facts->segment_bytes = read_number("/proc/sys/kernel/shmmax", "");
 	facts->overcommits =
-	    (int)read_number("/proc/sys", "vm/overcommit_memory", "") == 1;
+	    (int)read_number("/proc/sys/vm/overcommit_memory", "") == 1;
 	if (conf_value_is_on(setting_table_text(facts, "enable_huge_pages")))
 		observe_huge_pages(facts);
 }
@@ -94,19 +94,11 @@ observe_host(struct setting_facts *facts)
 static unsigned
 count_slots(const char *datadir)
 {
-	char path[PATH_MAX + 16];
-	const struct dirent *entry;
 	unsigned n = 0;
-	DIR *directory;
 
-	snprintf(path, sizeof(path), "%s/pg_replslot", datadir);
-	directory = opendir(path);
-	if (directory == NULL)
-		return 0;
-	while ((entry = readdir(directory)) != NULL)
-		n += entry->d_type == DT_DIR && entry->d_name[0] != '.' &&
-		     strstr(entry->d_name, ".tmp") == NULL;
-	closedir(directory);
+	DIRECTORY_EACH (slot, PATH_OF("%s/pg_replslot", datadir))
+		n += slot.type == DT_DIR && slot.name[0] != '.' &&
+		     strstr(slot.name, ".tmp") == NULL;
 	return n;
 }
 

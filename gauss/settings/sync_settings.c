@@ -3,13 +3,12 @@
 
 #include <poll.h>
 #include <stddef.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "gauss/instance.h"
-#include "gauss/sessions/session.h"
+#include "gauss/sessions/session_value.h"
 #include "gauss/settings/conf_change.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/text.h"
@@ -99,17 +98,6 @@ parse_settings_row(void *context, const char *const columns[])
 	return sync_settings_read(columns, context);
 }
 
-static bool
-parse_source_row(void *context, const char *const columns[])
-{
-	const char *source = columns[0] == NULL ? "" : columns[0];
-
-	*(bool *)context = strcmp(source, "user") == 0 ||
-			   strcmp(source, "database") == 0 ||
-			   strcmp(source, "database user") == 0;
-	return true;
-}
-
 bool
 sync_settings_is_file_level_enough(const struct instance *instance)
 {
@@ -133,14 +121,16 @@ static bool
 ignore_session_level(const struct instance *instance, struct session *session,
     struct moment deadline, struct sync_settings *settings, struct why *why)
 {
-	bool is_own = false;
+	struct session_value source;
 
-	if (!session_ask(session, deadline,
+	if (!session_ask_value(session, deadline,
 		"select source from pg_settings"
 		" where name = 'synchronous_commit'",
-		1, parse_source_row, &is_own, why))
+		&source, why))
 		return false;
-	if (is_own && sync_settings_is_file_level_enough(instance))
+	if (text_matches_any(source.text,
+		TEXT_LIST("user", "database", "database user"), 0) &&
+	    sync_settings_is_file_level_enough(instance))
 		settings->bypasses &= ~(unsigned)SYNC_SETTINGS_COMMIT_LEVEL;
 	return true;
 }
@@ -228,14 +218,14 @@ sync_settings_close(const struct instance *instance, struct session *session,
 }
 
 enum names_token {
-	TOKEN_END,
-	TOKEN_NAME,
+	TOKEN_END = '\0',
+	TOKEN_COMMA = ',',
+	TOKEN_OPEN = '(',
+	TOKEN_CLOSE = ')',
+	TOKEN_NAME = 256,
 	TOKEN_NUMBER, /* digits: a count, or the name of a standby */
 	TOKEN_ANY,
 	TOKEN_FIRST,
-	TOKEN_COMMA,
-	TOKEN_OPEN,
-	TOKEN_CLOSE,
 	TOKEN_JUNK,
 };
 
@@ -246,24 +236,17 @@ struct names_reader {
 	char text[SYNC_NAME_MAX]; /* the name or number */
 };
 
-static bool
-is_digit(char c)
+/* Returns the length of a name without quotes. Every byte outside of ASCII is a
+ * letter. */
+static size_t
+span_name(const char *p)
 {
-	return c >= '0' && c <= '9';
-}
+	size_t n = 0;
 
-static bool
-begins_name(char c)
-{
-	return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || c == '_' ||
-	       (unsigned char)c >= 0x80;
-}
-
-static bool
-continues_name(char c)
-{
-	return begins_name(c) || is_digit(c) || c == '-' || c == '.' ||
-	       c == '/' || c == '$';
+	while ((unsigned char)p[n] >= 0x80 ||
+	       (p[n] != '\0' && strchr(TEXT_ALNUM "_-./$", p[n]) != NULL))
+		n++;
+	return strchr("-./$", p[0]) != NULL ? 0 : n;
 }
 
 /* Reads a quoted name, in which "" is a quote. Returns TOKEN_JUNK if the
@@ -286,72 +269,34 @@ read_quoted(struct names_reader *reader)
 	return n > 0 ? TOKEN_NAME : TOKEN_JUNK;
 }
 
-/* Reads characters as long as `continues` returns true. */
 static enum names_token
-read_run(struct names_reader *reader, bool (*continues)(char),
-    enum names_token token)
+read_token(struct names_reader *reader)
 {
 	const char *p = reader->rest;
-	size_t n = 0;
+	const size_t ndigits = strspn(p, TEXT_DIGITS);
+	const size_t n = ndigits > 0 ? ndigits : *p == '*' ? 1 : span_name(p);
 
-	while (continues(p[n]))
-		n++;
-	if (n >= SYNC_NAME_MAX)
+	if (*p == '"')
+		return read_quoted(reader);
+	reader->rest += n > 0 ? n : *p != '\0';
+	if (n == 0)
+		return strchr(",()", *p) != NULL ? (enum names_token)p[0]
+						 : TOKEN_JUNK;
+	if (!text_copy_part(reader->text, SYNC_NAME_MAX, p, n))
 		return TOKEN_JUNK;
-	memcpy(reader->text, p, n);
-	reader->text[n] = '\0';
-	reader->rest = p + n;
-	return token;
-}
-
-static enum names_token
-read_name(struct names_reader *reader)
-{
-	enum names_token token = read_run(reader, continues_name, TOKEN_NAME);
-
 	/* As in openGauss, keywords must be upper case. */
-	if (token == TOKEN_NAME && strcmp(reader->text, "ANY") == 0)
+	if (strcmp(reader->text, "ANY") == 0)
 		return TOKEN_ANY;
-	if (token == TOKEN_NAME && strcmp(reader->text, "FIRST") == 0)
+	if (strcmp(reader->text, "FIRST") == 0)
 		return TOKEN_FIRST;
-	return token;
-}
-
-static enum names_token
-read_sign(struct names_reader *reader)
-{
-	switch (*reader->rest++) {
-	case ',':
-		return TOKEN_COMMA;
-	case '(':
-		return TOKEN_OPEN;
-	case ')':
-		return TOKEN_CLOSE;
-	case '*':
-		strcpy(reader->text, "*");
-		return TOKEN_NAME;
-	default:
-		return TOKEN_JUNK;
-	}
+	return ndigits > 0 ? TOKEN_NUMBER : TOKEN_NAME;
 }
 
 static void
 next_token(struct names_reader *reader)
 {
-	char c;
-
 	reader->rest += strspn(reader->rest, " \t\n\r\f\v");
-	c = *reader->rest;
-	if (c == '\0')
-		reader->token = TOKEN_END;
-	else if (c == '"')
-		reader->token = read_quoted(reader);
-	else if (is_digit(c))
-		reader->token = read_run(reader, is_digit, TOKEN_NUMBER);
-	else if (begins_name(c))
-		reader->token = read_name(reader);
-	else
-		reader->token = read_sign(reader);
+	reader->token = read_token(reader);
 }
 
 static bool

@@ -44,11 +44,7 @@ enum sync_settings_bypass {
 struct sync_settings {
 	/* value of synchronous_standby_names */
 	char names[SYNC_SETTINGS_NAMES_MAX];
-	/*
-	 * Not 0 if synchronous_commit is remote_apply. The byte is meaningless
-	 * (padding) if the structure comes from a keeper's child process of a
-	 * GaussHA version before 0.6.0.
-	 */
+	/* Not 0 if synchronous_commit is remote_apply. */
 	unsigned char awaits_replay;
 	/*
 	 * The settings that let a commit skip the standbys, as bits of enum

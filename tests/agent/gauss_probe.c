@@ -223,7 +223,6 @@ probe_control(struct probe *probe)
 	    shutdown_control_state_text(control.state),
 	    control.system_identifier);
 	print_lsn("checkpoint", control.checkpoint);
-	print_lsn("minimum_recovery", control.minimum_recovery);
 	return true;
 }
 

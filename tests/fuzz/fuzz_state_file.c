@@ -13,8 +13,7 @@ LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	struct state_file state;
 
 	if (server_state_file_parse(data, size, &state) &&
-	    (state.percent < -1 || state.percent > 100 ||
-		state.connections < 0))
+	    (state.percent < -1 || state.percent > 100))
 		abort();
 	return 0;
 }

@@ -64,15 +64,14 @@ FORKERS = {
     "lib/background_task.c": "starts a child whose end the event loop reports",
 }
 
-# A command line that can start a server: as an array, as the verb of gs_ctl.c, or as a text.
+# A command line that can start a server: as an array or as a text.
 STARTS_SERVER = re.compile(r'''"gs_ctl",\s*"(?:start|restart|build)"
-    | begin_command\([^;]*"(?:start|restart|build)"
     | argv\[\w*\]\ =\ {\s*"(?:gaussdb|mogdb)",
     | (?:"|bin/|[;&|]\ )(?:gs_ctl(?:\\")?\ (?:start|restart|build)|gaussdb(?:\\")?)\ -[A-Za-z]''', re.VERBOSE)
 # The only functions that may have one, each with the code that keeps the ports closed.
 STARTERS = {
     "server_start_alone": "server_start_closed(&ports",
-    "gs_ctl_begin_start": "command.ports = ports",
+    "gs_ctl_begin_start": "argv, ports, ",
     "plan_start": "starts_server = true",
     "gs_ctl_begin_build": '"-q"',                   # omits the start
     "conf_trial_run_file": "CONF_TRIAL_NOWHERE",    # the program ends before it listens

@@ -9,7 +9,6 @@
 
 #include "fencing/decide_address.h"
 #include "fencing/fenced_marker.h"
-#include "gauss/programs/proc_table.h"
 #include "keeper/core/lease/addresses.h"
 #include "keeper/core/lease/node_lease.h"
 #include "keeper/core/lease/node_watchdog.h"
@@ -22,6 +21,7 @@
 #include "keeper/services/group/connection.h"
 #include "lib/log.h"
 #include "lib/moment.h"
+#include "lib/proc_table.h"
 #include "lib/text.h"
 #include "lib/wire.h"
 #include "protocol/messages.h"

@@ -9,7 +9,6 @@
 #include <sys/types.h>
 #include <unistd.h>
 
-#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "keeper/features/pacemaker/node_attributes.h"
 #include "keeper/keeper.h"
@@ -17,6 +16,7 @@
 #include "keeper/services/group/qdevice_state.h"
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "lib/proc_table.h"
 #include "lib/text.h"
 #include "lib/worker.h"
 #include "protocol/properties.h"

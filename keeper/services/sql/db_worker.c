@@ -16,6 +16,7 @@
 #include "keeper/services/sql/db_worker_main.h"
 #include "keeper/services/sql/db_worker_request.h"
 #include "keeper/services/sql/worker_exec.h"
+#include "lib/process_watch.h"
 #include "lib/text.h"
 #include "lib/why.h"
 #include "lib/worker.h"

@@ -16,10 +16,10 @@
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
-#include "gauss/programs/proc_table.h"
 #include "keeper/dispatch/database_events.h"
 #include "keeper/dispatch/observer_events.h"
 #include "lib/loop.h"
+#include "lib/proc_table.h"
 #include "lib/why.h"
 #include "tests/old_kernel.h"
 #include "tests/unit/check.h"

@@ -9,9 +9,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "gauss/programs/proc_table.h"
 #include "gauss/programs/process.h"
 #include "gauss/sessions/session_internal.h"
+#include "lib/proc_table.h"
 #include "tests/unit/check.h"
 
 /* A standby in the place of gauss/sessions/session.c, which streams once it has
@@ -153,7 +153,7 @@ start_recovery(void)
 	CHECK_EQ(pthread_create(&thread, NULL, recover, NULL), 0);
 	CHECK_EQ(pthread_setname_np(thread, "startup"), 0);
 	return (struct startup_thread){ getpid(),
-		process_find_thread(getpid(), "startup") };
+		proc_find_thread(getpid(), "startup") };
 }
 
 static unsigned long

@@ -9,7 +9,8 @@
 #include "cli/cluster/corosync_settings.h"
 #include "cli/subcommand.h"
 #include "gauss/files/small_file.h"
-#include "gauss/programs/proc_table.h"
+#include "lib/proc_table.h"
+#include "lib/text.h"
 #include "tests/unit/mocked/walk_run.h"
 
 static struct host {

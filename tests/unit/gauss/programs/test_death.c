@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/programs/death.h"
 
-#include "gauss/programs/proc_table.h"
+#include "lib/proc_table.h"
 #include "tests/unit/check.h"
 
 static const struct death_facts held = { .nthreads = 49,

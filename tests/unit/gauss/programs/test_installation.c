@@ -32,10 +32,7 @@ hang(const char *directory)
 static enum ocf_status
 check(const struct instance *instance, struct why *why)
 {
-	struct installation_check look;
-
-	installation_begin(instance, &look);
-	return installation_end(instance, &look, why);
+	return installation_check(instance, why);
 }
 
 static void

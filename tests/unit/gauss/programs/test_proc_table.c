@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "gauss/programs/proc_table.h"
+#include "lib/proc_table.h"
 
 #include <fcntl.h>
 #include <signal.h>
@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "lib/account.h"
+#include "lib/proc_table.h"
 #include "tests/unit/check.h"
 
 /* 17 letters, of which the kernel keeps 15. */

@@ -13,7 +13,9 @@
 #include <sys/wait.h>
 
 #include "gauss/instance.h"
-#include "gauss/programs/proc_table.h"
+#include "gauss/programs/process.h"
+#include "lib/proc_table.h"
+#include "lib/process_watch.h"
 #include "lib/why.h"
 #include "tests/old_kernel.h"
 #include "tests/unit/check.h"

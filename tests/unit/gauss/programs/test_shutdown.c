@@ -7,7 +7,7 @@
 #include <sys/prctl.h>
 
 #include "gauss/instance.h"
-#include "gauss/programs/proc_table.h"
+#include "lib/proc_table.h"
 #include "lib/why.h"
 #include "tests/unit/captures.h"
 #include "tests/unit/check.h"
@@ -221,7 +221,6 @@ a_primary_is_in_production(void)
 	    capture("pg_controldata-01-running-primary"), &control));
 	CHECK_EQ(control.state, CONTROL_IN_PRODUCTION);
 	CHECK_EQ(control.checkpoint.bytes, 0x50000A8);
-	CHECK_EQ(control.minimum_recovery.bytes, 0);
 	CHECK_EQ(control.system_identifier, 215046882207056990u);
 	CHECK_EQ(control.locks, 256);
 }
@@ -234,7 +233,6 @@ a_standby_that_was_stopped_is_shut_down_in_recovery(void)
 	CHECK(shutdown_control_parse(
 	    capture("pg_controldata-03-standby-stopped-fast"), &control));
 	CHECK_EQ(control.state, CONTROL_SHUT_DOWN_IN_RECOVERY);
-	CHECK_NE(control.minimum_recovery.bytes, 0);
 }
 
 static void
