@@ -3,10 +3,10 @@
 
 #include <fcntl.h>
 #include <limits.h>
-#include <poll.h>
 #include <stdio.h>
 #include <unistd.h>
 
+#include "lib/await.h"
 #include "protocol/files.h"
 
 #define TRY_AGAIN_MS 5
@@ -25,11 +25,9 @@ repairer_file_lock(int fd, enum repairer_lock lock, struct moment deadline)
 {
 	struct flock range = range_of_lock(lock, F_WRLCK);
 
-	while (fcntl(fd, F_SETLK, &range) != 0) {
-		if (moment_left_ms(deadline, moment_now()) == 0)
+	while (fcntl(fd, F_SETLK, &range) != 0)
+		if (!await_again(deadline, TRY_AGAIN_MS))
 			return false;
-		(void)poll(NULL, 0, TRY_AGAIN_MS);
-	}
 	return true;
 }
 

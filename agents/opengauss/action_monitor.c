@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/actions.h"
 
-#include <poll.h>
-
 #include "agents/opengauss/decide_monitor.h"
 #include "agents/opengauss/environment.h"
 #include "agents/opengauss/examination.h"
@@ -20,7 +18,9 @@
 #include "agents/opengauss/zones.h"
 #include "gauss/markers/lone_run.h"
 #include "gauss/monitor_note.h"
+#include "gauss/programs/process.h"
 #include "gauss/upgrade.h"
+#include "lib/await.h"
 #include "lib/child.h"
 #include "lib/log.h"
 #include "protocol/params.h"
@@ -61,9 +61,8 @@ observe_until_it_listens(struct agent_observer *observer,
 		observe_database(observer, call->deadline, facts);
 		if (facts->presence != PROCESS_RUNNING || facts->answers ||
 		    facts->failure != SESSION_REFUSED ||
-		    moment_left_ms(until, moment_now()) == 0)
+		    !await_again(until, POLL_MS))
 			return;
-		(void)poll(NULL, 0, POLL_MS);
 	}
 }
 
@@ -100,8 +99,7 @@ await_keeper(struct agent_observer *observer, const struct call *call,
 {
 	struct moment until = moment_within(call->deadline, most_ms);
 
-	while (is_awaited(facts) && moment_left_ms(until, moment_now()) > 0) {
-		(void)poll(NULL, 0, KEEPER_POLL_MS);
+	while (is_awaited(facts) && await_again(until, KEEPER_POLL_MS)) {
 		keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
 	}
 }

@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
-#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -22,6 +21,7 @@
 #include "gauss/owner.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/settings/replconninfo.h"
+#include "lib/await.h"
 #include "lib/text.h"
 
 /*
@@ -69,9 +69,8 @@ await_examination(const struct agent_observer *observer, bool is_last,
 	       strcmp(ret_source->name, first.name) == 0) {
 		if (ret_source->files.number != first.files.number)
 			return true;
-		if (moment_left_ms(until, moment_now()) == 0)
+		if (!await_again(until, POLL_MS))
 			break;
-		(void)poll(NULL, 0, POLL_MS);
 		answer = keeper_describe_source(observer, is_last, ret_source);
 	}
 	memset(&ret_source->files, 0, sizeof(ret_source->files));

@@ -19,6 +19,7 @@
 #include "gauss/programs/shutdown.h"
 #include "gauss/sessions/drain.h"
 #include "gauss/sessions/session.h"
+#include "lib/await.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/process_watch.h"
@@ -309,10 +310,9 @@ halt_await_exit(const struct instance *instance, struct moment deadline)
 	pid_t pid;
 
 	while (process_find(instance, &pid) == PROCESS_DYING) {
-		if (moment_left_ms(deadline, moment_now()) == 0 ||
-		    death_observe(instance, pid) == DEATH_DUMPING)
+		if (death_observe(instance, pid) == DEATH_DUMPING ||
+		    !await_again(deadline, DRAIN_POLL_MS))
 			return false;
-		(void)poll(NULL, 0, DRAIN_POLL_MS);
 	}
 	return true;
 }

@@ -27,14 +27,16 @@
 #include "gauss/markers/lone_run.h"
 #include "gauss/owner.h"
 #include "gauss/programs/gs_ctl.h"
-#include "gauss/programs/proc_table.h"
+#include "gauss/programs/process.h"
 #include "gauss/programs/server_sockets.h"
 #include "gauss/programs/server_start.h"
 #include "gauss/sessions/session.h"
 #include "gauss/settings/conf_change.h"
 #include "gauss/settings/sync_settings.h"
 #include "gauss/upgrade.h"
+#include "lib/await.h"
 #include "lib/log.h"
+#include "lib/proc_table.h"
 #include "lib/text.h"
 #include "lib/why.h"
 #include "protocol/params.h"
@@ -81,9 +83,9 @@ await_reaped(const struct instance *instance, struct moment deadline)
 
 	if (!server_pid_file_read(instance, &file))
 		return;
-	while (proc_stat_read(file.pid, &stat) && stat.state == 'Z' &&
-	       moment_left_ms(until, moment_now()) > 0)
-		(void)poll(NULL, 0, POLL_MS);
+	while (proc_stat_read(file.pid, &stat) && stat.state == 'Z')
+		if (!await_again(until, POLL_MS))
+			break;
 }
 
 /*
@@ -198,11 +200,9 @@ await_log(const struct instance *instance, const struct timespec *begun,
 	struct moment until = moment_after(moment_now(), LOG_MS);
 
 	while (!server_log_last_error(
-	    instance, begun, message->text, sizeof(message->text))) {
-		if (moment_left_ms(until, moment_now()) == 0)
+	    instance, begun, message->text, sizeof(message->text)))
+		if (!await_again(until, POLL_MS))
 			return false;
-		(void)poll(NULL, 0, POLL_MS);
-	}
 	return true;
 }
 

@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <ifaddrs.h>
 #include <netdb.h>
-#include <poll.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
@@ -23,6 +22,7 @@
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
 #include "gauss/settings/primary_settings.h"
+#include "lib/await.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/text.h"
@@ -83,9 +83,8 @@ request_piece(const char *resource, uint32_t offset, struct moment until,
 			return true;
 		}
 		if (!*ret_has_keeper ||
-		    moment_left_ms(until, moment_now()) == 0)
+		    !await_again(until, offset == 0 ? POLL_MS : PIECE_MS))
 			return false;
-		(void)poll(NULL, 0, offset == 0 ? POLL_MS : PIECE_MS);
 	}
 }
 
@@ -220,9 +219,8 @@ fetch_conf(const char *resource, struct moment deadline,
 		if (primary_settings_adapt(ret_settings->conf, &node, ret_conf,
 			CONF_FILE_MAX, why))
 			return true;
-		if (moment_left_ms(until, moment_now()) == 0)
+		if (!await_again(until, POLL_MS))
 			return false;
-		(void)poll(NULL, 0, POLL_MS);
 	}
 	return false;
 }

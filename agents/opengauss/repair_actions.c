@@ -2,7 +2,6 @@
 #include "agents/opengauss/repair_actions.h"
 
 #include <limits.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -37,6 +36,7 @@
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/conf_included.h"
 #include "gauss/settings/replconninfo.h"
+#include "lib/await.h"
 #include "lib/log.h"
 #include "lib/moment.h"
 #include "lib/why.h"
@@ -517,9 +517,9 @@ give_up_dump(struct agent_observer *observer, struct moment deadline)
 	for (int i = 0; i < npids; i++)
 		(void)kill(pids[i], SIGKILL);
 	deadline = moment_within(deadline, BRIEF_MS);
-	while (!halt_await_exit(&observer->instance, deadline) &&
-	       moment_left_ms(deadline, moment_now()) > 0)
-		(void)poll(NULL, 0, EXIT_POLL_MS);
+	while (!halt_await_exit(&observer->instance, deadline))
+		if (!await_again(deadline, EXIT_POLL_MS))
+			break;
 }
 
 bool

@@ -7,7 +7,6 @@
 #include <linux/netfilter/nf_tables.h>
 #include <linux/netfilter/nfnetlink.h>
 #include <linux/netlink.h>
-#include <poll.h>
 #include <semaphore.h>
 #include <signal.h>
 #include <stdatomic.h>
@@ -18,6 +17,7 @@
 
 #include "keeper/features/access/access_facts.h"
 #include "keeper/features/access/access_rules.h"
+#include "lib/await.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
 #include "lib/why.h"
@@ -162,9 +162,9 @@ access_hold_set(const struct access_facts *facts)
 		return;
 	holder.page->is_last = !access_facts_need_rules(facts);
 	(void)sem_post(&holder.page->asked);
-	while (atomic_load(&holder.page->state) == STATE_ASKED &&
-	       moment_left_ms(until, moment_now()) > 0)
-		(void)poll(NULL, 0, POLL_MS);
+	while (atomic_load(&holder.page->state) == STATE_ASKED)
+		if (!await_again(until, POLL_MS))
+			break;
 }
 
 bool
