@@ -36,6 +36,7 @@
 #include "gauss/settings/replconninfo.h"
 #include "gauss/settings/setting_table_observe.h"
 #include "lib/account.h"
+#include "lib/proc_table.h"
 #include "lib/text.h"
 
 /* Returns 0 if the file exists, otherwise errno. */
