@@ -151,8 +151,6 @@ check_usage(const struct backup_verb *verb, const struct arguments *arguments,
 		    "only backup setup takes --proofs, --full-every and --archive-within");
 	if (is_setup && !backup_directory_is_valid(arguments->second, why))
 		return false;
-	if (arguments->json && verb->run != list)
-		return why_fail(why, "only backup list takes --json");
 	return strlen(arguments->database) < BACKUP_NAME_MAX ||
 	       why_fail(why, "the name of the database is too long");
 }

@@ -272,9 +272,9 @@ arguments_option_text(enum option option)
 	return &rows[option].text;
 }
 
-/* Returns the options that a subcommand accepts.  Every command that changes
- * something accepts --apply, --yes and --dry-run, even if its help does not
- * list them. */
+/* Returns the options that a subcommand accepts.  Every command accepts --json,
+ * and one that changes something accepts --apply, --yes and --dry-run, even if
+ * its row does not list them. */
 static uint64_t
 accepted_by(const struct subcommand *subcommand)
 {
@@ -282,9 +282,10 @@ accepted_by(const struct subcommand *subcommand)
 			  (subcommand->accepts & ACCEPTS(OPTION_UNACCEPT)) == 0;
 
 	if (only_reads || (subcommand->accepts & ACCEPTS(OPTION_ON)) != 0)
-		return subcommand->accepts;
-	return subcommand->accepts | ACCEPTS(OPTION_APPLY) |
-	       ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_DRY_RUN);
+		return subcommand->accepts | ACCEPTS(OPTION_JSON);
+	return subcommand->accepts | ACCEPTS(OPTION_JSON) |
+	       ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
+	       ACCEPTS(OPTION_DRY_RUN);
 }
 
 /*

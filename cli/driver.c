@@ -11,6 +11,7 @@
 #include "cli/interrupt.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
+#include "cli/terminal/result.h"
 
 #define POLL_MS 500
 #define DRY_RUN "Nothing was changed, because of --dry-run."
@@ -247,14 +248,21 @@ ask(struct drive *drive, const struct driver_step *step, struct why *why)
 		.unapplied = _(
 		    "Nothing was changed. To make the change, repeat the command with --apply.")
 	};
+	size_t position;
 
 	if (drive->is_confirmed || (drive->is_described && !step->asks))
 		return CONSENT_GIVEN;
 	drive->is_described = drive->is_confirmed = true;
+	position = result_position();
 	if (command->describe != NULL &&
 	    !command->describe(
 		drive->state, &drive->attempt, step, &question, why))
 		return CONSENT_NONE;
+	if (step->changes_nothing)
+		return drive->attempt.applies ? CONSENT_GIVEN
+					      : CONSENT_PLAN_ONLY;
+	result_set_differs();
+	result_add_plan(position, &question.summary);
 	if (drive->is_dry) {
 		if (question.summary.nlines > 0)
 			summary_print(&question.summary, stdout);
@@ -305,6 +313,8 @@ act(struct drive *drive, const struct driver_step *step, struct why *why)
 		return why_fail(why,
 		    "the last step has had no effect: see crm_mon and gaussha check");
 	drive->has_acted = has_changed = true;
+	if (!step->changes_nothing)
+		result_set_changed(true);
 	drive->must_finish |= step->must_finish;
 	drive->is_confirmed = false;
 	advise(drive, step);
@@ -369,10 +379,15 @@ driver_require_root(const char *error, struct why *why)
 bool
 driver_only_describes(const struct arguments *arguments, const char *plan)
 {
+	size_t position = result_position();
+
+	result_set_differs();
 	if (arguments->dry_run) {
 		output_line(stdout, plan);
+		result_add_plan(position, NULL);
 		output_line(stdout, DRY_RUN);
-	}
+	} else
+		result_set_changed(true);
 	return arguments->dry_run;
 }
 

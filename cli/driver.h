@@ -62,6 +62,11 @@ struct driver_step {
 	bool asks;
 	/* After this step, call decide() without calling observe() first. */
 	bool keeps_facts;
+	/*
+	 * The act only checks or reports, and no later act changes anything.
+	 * The user is not asked, and the JSON reports no change.
+	 */
+	bool changes_nothing;
 	bool is_last; /* the command is done after this step */
 	/* From this act on, any failure and any declined question leave the
 	 * command unfinished. */
@@ -182,7 +187,8 @@ bool driver_reach(const struct driver_command *command, void *state,
 bool driver_require_root(const char *error, struct why *why);
 
 /* Implements --dry-run for commands that do not use driver_run(): if the option
- * is given, prints the plan and returns true. */
+ * is given, prints the plan and returns true.  Otherwise the JSON reports a
+ * change, so call it only if there is something to do. */
 bool driver_only_describes(const struct arguments *arguments, const char *plan);
 
 /*

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "cli/terminal/progress.h"
+#include "cli/terminal/result.h"
 #include "lib/process.h"
 #include "lib/translate.h"
 
@@ -45,6 +46,7 @@ end_command(void)
 	if (mode != NULL)
 		(void)tcsetattr(STDIN_FILENO, TCSANOW, mode);
 	process_end_descendants(command, GRACE_MS);
+	result_print_interrupted();
 	if (advice == NULL)
 		return;
 	write_stderr("\n");

@@ -19,6 +19,7 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
+#include "cli/terminal/result.h"
 #include "lib/clean_environment.h"
 #include "lib/why.h"
 #include "protocol/remote_command.h"
@@ -392,7 +393,7 @@ help(int argc, char **argv)
 	    finding_pages_print(argv[0], stdout))
 		return 0;
 	if (argc > 0 && subcommand == NULL && strcmp(argv[0], "help") != 0 &&
-	    !is_help_option(argv[0]))
+	    strcmp(argv[0], "--json") != 0 && !is_help_option(argv[0]))
 		return refuse_subcommand(argv[0], true);
 	if (subcommand != NULL)
 		help_one(stdout, subcommand);
@@ -413,8 +414,11 @@ dispatch(const struct subcommand *subcommand, int argc, char **argv)
 			help_one(stdout, subcommand);
 			return 0;
 		}
-	if (arguments_parse(subcommand, argc, argv, &arguments, &why))
+	if (arguments_parse(subcommand, argc, argv, &arguments, &why)) {
+		if (arguments.watch)
+			result_cancel();
 		return subcommand->run(&arguments);
+	}
 	(void)output_failure(&why);
 	help_usage(stderr, subcommand);
 	return STATUS_USAGE;
@@ -443,6 +447,15 @@ run_command(int argc, char **argv)
 	return refuse_subcommand(argv[1], false);
 }
 
+static bool
+wants_json(int argc, char **argv)
+{
+	for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++)
+		if (strcmp(argv[i], "--json") == 0)
+			return true;
+	return false;
+}
+
 /*
  * Exits with an error if the output could not be written completely, for
  * example because the disk is full: another program may read the file to which
@@ -456,6 +469,11 @@ main(int argc, char **argv)
 
 	clean_environment_restart(argv);
 	language_init(argc, argv);
+	if (wants_json(argc, argv) && !result_begin()) {
+		why_set(&why, "the answer could not be written: %s",
+		    strerror(errno));
+		return output_failure(&why);
+	}
 	progress_init();
 	interrupt_catch();
 	if (!cluster_lock_is_inherited() &&
@@ -464,6 +482,8 @@ main(int argc, char **argv)
 	status = run_command(argc, argv);
 	if (status != 0 && arguments_find_full_width(argc - 1, argv + 1, &why))
 		(void)output_failure(&why);
+	/* The output of gaussha run is that of another program. */
+	result_print(status, argc > 1 && strcmp(argv[1], "run") != 0);
 	if (fflush(stdout) == 0 && ferror(stdout) == 0)
 		return status;
 	why_set(&why, "the answer could not be written: %s", strerror(errno));

@@ -2,9 +2,11 @@
 #include "cli/admin/command_run.h"
 
 #include <errno.h>
+#include <spawn.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "cli/arguments.h"
@@ -14,6 +16,7 @@
 #include "cli/subcommand.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
+#include "cli/terminal/result.h"
 #include "cpg/partition.h"
 #include "lib/why.h"
 
@@ -122,13 +125,28 @@ poll_role(void *context, struct why *why)
 	return wait->here < 0 ? DRIVER_WAIT : DRIVER_DONE;
 }
 
+/* With --json this process must outlive the command.  Returns its exit status
+ * as a shell does, or -1 with errno set. */
+static int
+run_as_child(char *const argv[])
+{
+	pid_t pid;
+	int status;
+
+	errno = posix_spawnp(&pid, argv[0], NULL, NULL, argv, environ);
+	result_set_changed(errno == 0);
+	if (errno != 0 || waitpid(pid, &status, 0) < 0)
+		return -1;
+	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+}
+
 int
 command_run(const struct arguments *arguments)
 {
 	struct role_wait wait = { .arguments = arguments };
 	enum driver_verdict verdict;
 	struct why why;
-	int error;
+	int error, status;
 
 	progress_begin("waiting for a node with the role %s", arguments->on);
 	verdict = driver_repeat(poll_role, &wait, POLL_MS,
@@ -142,7 +160,11 @@ command_run(const struct arguments *arguments)
 		output_line_format(stderr, "gaussha: %s", why.text);
 	if (wait.here == 0)
 		return 0;
-	execvp(arguments->command[0], arguments->command);
+	status = arguments->json
+		     ? run_as_child(arguments->command)
+		     : execvp(arguments->command[0], arguments->command);
+	if (status >= 0)
+		return status;
 	error = errno;
 	why_set(&why, "%s: %s", arguments->command[0], strerror(error));
 	(void)output_failure(&why);

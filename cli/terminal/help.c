@@ -156,13 +156,12 @@ help_one(FILE *out, const struct subcommand *subcommand)
 	help_usage(out, subcommand);
 	fputc('\n', out);
 	fprintf(out, "%s\n", _(subcommand->description));
-	if (subcommand->accepts != 0)
-		fputc('\n', out);
+	fputc('\n', out);
 	for (unsigned i = 0; i < OPTIONS_COUNT; i++) {
 		const struct option_text *text =
 		    arguments_option_text((enum option)i);
 
-		if ((subcommand->accepts & ACCEPTS(i)) != 0)
+		if (i == OPTION_JSON || (subcommand->accepts & ACCEPTS(i)) != 0)
 			put_brief(out, text);
 	}
 	fputc('\n', out);

@@ -8,6 +8,7 @@
 
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
+#include "cli/terminal/result.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -94,6 +95,7 @@ output_failure(const struct why *why)
 	/* Flush first to keep the order, in case stdout and stderr are the same
 	 * file. */
 	(void)fflush(stdout);
+	result_set_error(why->text);
 	fputs("gaussha: ", stderr);
 	output_line(stderr, why->text);
 	return 1;

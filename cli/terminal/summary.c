@@ -9,6 +9,7 @@
 #include "cli/arguments.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
+#include "cli/terminal/result.h"
 
 void
 summary_add(struct summary *summary, const char *label, const char *format, ...)
@@ -49,6 +50,7 @@ summary_confirm(
     const struct summary *summary, const char *question, const char *word)
 {
 	(void)fflush(stdout);
+	result_show_output();
 	summary_print(summary, stderr);
 	return summary_prompt(question, word);
 }
@@ -59,6 +61,7 @@ summary_prompt(const char *question, const char *word)
 	char line[128], narrow;
 	const char *wide;
 
+	result_show_output();
 	fprintf(stderr, "%s ", _(question));
 	(void)fflush(stderr);
 	if (fgets(line, sizeof(line), stdin) == NULL) {

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """gaussha on a host without a keeper: what it says of itself, and that every
 word of it is in its manual and its completion."""
+import fcntl
 import json
 import os
 import re
@@ -109,6 +110,54 @@ class Words(unittest.TestCase):
 
     def test_the_version_is_told(self):
         self.assertEqual(gaussha("--version").stdout, f"gaussha {read('VERSION')}")
+
+
+class Json(unittest.TestCase):
+    def answer(self, *words):
+        done = gaussha(*words)
+        answer = json.loads(done.stdout)
+        self.assertLessEqual({"ok", "changed", "differs", "error", "plan", "output"}, set(answer), words)
+        self.assertEqual(answer["ok"], done.returncode == 0, words)
+        return done.returncode, answer
+
+    def test_every_command_takes_json_and_answers_a_usage_error_with_one_object(self):
+        self.assertIn("switchover", commands())
+        for command in commands():
+            self.assertIn("--json", options(command))
+            status, answer = self.answer(command, "--json", "--wrong")
+            self.assertEqual((status, answer["changed"], answer["error"]),
+                             (2, False, f"{command} has no option --wrong"))
+
+    def test_any_typed_bytes_give_valid_json(self):
+        done = subprocess.run([CLI, b'"\\\x1b\xff', "--json"], capture_output=True, check=False)
+        self.assertEqual(json.loads(done.stdout)["error"], 'there is no command ""\\\x1b?"')
+
+    def test_a_failure_has_its_reason_and_no_change(self):
+        for words in (["status"], ["history"], ["metrics"], ["switchover", "--dry-run"]):
+            status, answer = self.answer(*words, "--json")
+            self.assertEqual((status, answer["changed"]), (1, False))
+            self.assertIn("no keeper", answer["error"])
+
+    def test_the_lines_of_the_output_are_kept(self):
+        self.assertEqual(self.answer("help", "--json")[1]["output"], gaussha("help").stdout.splitlines())
+
+    def test_a_dry_run_has_its_plan(self):
+        answer = self.answer("rebuild", "n2", "--dry-run", "--json")[1]
+        self.assertEqual((answer["changed"], answer["differs"], answer["plan"]),
+                         (False, True, ["This would replace the data of that node with a new copy."]))
+
+    def test_a_command_with_its_own_object_keeps_its_keys(self):
+        self.assertIn("findings", self.answer("check", "--local", "--json")[1])
+
+    def test_an_interrupted_command_prints_an_object(self):
+        with subprocess.Popen([CLI, "import", "/dev/stdin", "--json"], stdin=subprocess.PIPE,
+                              stdout=subprocess.PIPE) as process:
+            # A pipe holds one page now, so the write returns once the command reads.
+            process.stdin.write(b"\n" * (fcntl.fcntl(process.stdin, fcntl.F_SETPIPE_SZ, 1) + 1))
+            process.stdin.flush()
+            process.terminate()
+            answer = json.load(process.stdout)
+        self.assertEqual((answer["ok"], answer["error"]), (False, "interrupted"))
 
 
 class Metrics(unittest.TestCase):
