@@ -60,6 +60,15 @@ class Commands(Bed):
 
 
 class Set(Commands):
+    def test_a_change_outlasts_a_file_that_arrives_from_the_primary_meanwhile(self):
+        replace = (f"cp {CONF} /tmp/old; echo; until grep -q 17MB {CONF}; do sleep 0.01; done; "
+                   f"cat /tmp/old >{CONF}")
+        with self.lab.popen(self.other, "timeout", WAIT_S, "sh", "-ec", replace) as primary_sends:
+            primary_sends.stdout.readline()
+            self.change("set", "archive_command=true 17MB")
+            self.assertEqual(primary_sends.wait(), 0)
+        self.wait_value("archive_command", "true 17MB")
+
     @pytest.mark.rotating
     def test_all_nodes_change_and_nothing_restarts(self):
         servers = [self.stage.postmaster(node) for node in self.left()]
