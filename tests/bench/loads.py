@@ -40,7 +40,7 @@ vacuum analyze pgbench_accounts
 BULK = "insert into pgbench_history (aid, filler) select generate_series(1, 1000), repeat('x', 1000)"
 STEADY = ("--client=4", "--rate=50")
 RATES = {"rate-write": (), "rate-read": ("--select-only",), "rate-login": ("--select-only", "--connect")}
-RATE_S = 8
+RATE_S = 5
 # Holds logged-in sessions, and replaces those that end.  Prints a line when it has all.
 POOL = """
 import psycopg2, resource, select, sys, time
