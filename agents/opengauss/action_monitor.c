@@ -99,9 +99,8 @@ await_keeper(struct agent_observer *observer, const struct call *call,
 {
 	struct moment until = moment_within(call->deadline, most_ms);
 
-	while (is_awaited(facts) && await_again(until, KEEPER_POLL_MS)) {
+	while (is_awaited(facts) && await_again(until, KEEPER_POLL_MS))
 		keeper_register(observer, KEEPER_USUAL, call->deadline, facts);
-	}
 }
 
 /*

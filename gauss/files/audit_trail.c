@@ -6,11 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "gauss/instance.h"
 #include "gauss/owner.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/file.h"
 #include "lib/tree.h"
 #include "lib/why.h"
 
@@ -70,24 +70,17 @@ move_as_owner(const struct instance *instance,
     int (*move)(int data_fd, const char *name), struct why *why)
 {
 	struct conf_setting setting = { .name = "audit_directory" };
-	struct owner_euid saved_ids;
-	int data_fd, error = 0;
+	SCOPED_FD data_fd = -1;
 	const char *name;
+	int error;
 
 	(void)conf_file_read(instance, "postgresql.conf", &setting, 1, NULL);
 	name = find_endangered(instance->datadir, setting.value);
 	if (name == NULL)
 		return true;
-	if (!owner_euid_switch(instance, &saved_ids))
-		return why_fail(why,
-		    "%.300s cannot be read with its owner's rights",
-		    instance->datadir);
-	data_fd = open(instance->datadir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (data_fd >= 0) {
-		error = move(data_fd, name);
-		close(data_fd);
-	}
-	owner_euid_restore(&saved_ids);
+	AS_OWNER_OR(instance, return owner_fail(why));
+	data_fd = file_open_dir(instance->datadir);
+	error = data_fd < 0 ? 0 : move(data_fd, name);
 	return error == 0 ||
 	       why_fail(why,
 		   "the audit records cannot be moved between %.100s and " PARKED
