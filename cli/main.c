@@ -164,6 +164,21 @@ static const struct subcommand subcommands[] = {
 	    N_("Starts a stopped database on all nodes, and waits until it accepts commits.\n"
 	       "Run it as root on any node."),
 	    "gaussha start" },
+	{ "detach", "[NODE]",
+	    ACCEPTS(OPTION_TO) | ACCEPTS(OPTION_TIMEOUT) |
+		ACCEPTS(OPTION_DRY_RUN) | ACCEPTS(OPTION_POOLER) |
+		ACCEPTS(OPTION_POOLER_WAIT) | ACCEPTS(OPTION_EMPTY_UNLOGGED),
+	    0, N_("take a node out, so that it can be rebooted"),
+	    command_detach, PURPOSE_OPERATE,
+	    N_("Moves the primary away from a node, by default this one, and stops the\n"
+	       "databases and the cluster there. It refuses if the other nodes could then not\n"
+	       "commit. The node stays out until gaussha attach. Run it as root on any node."),
+	    "gaussha detach n3" },
+	{ "attach", "[NODE]", ACCEPTS(OPTION_TIMEOUT), 0,
+	    N_("bring a detached node back"), command_attach, PURPOSE_OPERATE,
+	    N_("Starts the cluster and the databases on a node, by default this one, and waits\n"
+	       "until it streams and counts again. Run it as root on any node."),
+	    "gaussha attach n3" },
 	{ "set", "NAME[=VALUE]...",
 	    ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_YES) |
 		ACCEPTS(OPTION_DEFAULT) | ACCEPTS(OPTION_DATABASE),

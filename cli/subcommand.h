@@ -53,6 +53,8 @@ int command_tls(const struct arguments *arguments);
 int command_restart(const struct arguments *arguments);
 int command_stop(const struct arguments *arguments);
 int command_start(const struct arguments *arguments);
+int command_detach(const struct arguments *arguments);
+int command_attach(const struct arguments *arguments);
 int command_rebuild(const struct arguments *arguments);
 int command_add(const struct arguments *arguments);
 int command_remove(const struct arguments *arguments);

@@ -125,7 +125,7 @@ struct status_node {
 	const char *waits_for_restart;
 	bool lowers_locks, read_only, replay_paused;
 	bool no_unlogged_rows; /* false if that is unknown */
-	int64_t replay_age_ms;
+	int64_t replay_age_ms, apply_delay_ms;
 	int64_t disk_percent, wal_mb;
 	int64_t archive_waiting, archive_late_s;
 

@@ -193,7 +193,7 @@ pacemaker_parse_standby_nodes(
 
 	ret_names[0] = '\0';
 	/* Accept the spellings of true that Pacemaker accepts. */
-	XPATH_EACH (node, root, "node")
+	XPATH_EACH (node, root, "//nodes/node")
 		if (text_has_word_any_case("true on yes y 1",
 			xpath_pair(
 			    node, "instance_attributes", "standby", "no")))

@@ -57,8 +57,8 @@ bool pacemaker_parse_exit_reason(const char *text, size_t n,
 void pacemaker_find_standby_nodes(
     struct moment deadline, char ret_names[STANDBY_NODES_MAX]);
 
-/* Parses the names of the nodes in standby from the nodes section of the
- * CIB. */
+/* Parses the names of the nodes in standby from the CIB or its nodes
+ * section. */
 void pacemaker_parse_standby_nodes(
     const char *xml, size_t n, char ret_names[STANDBY_NODES_MAX]);
 

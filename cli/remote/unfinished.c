@@ -54,7 +54,7 @@ static const char *const groups[][3] = { { "prepare" },
 	{ "switchover" }, { "restart" }, { "stop", "start" }, { "set" },
 	{ "hba" }, { "add", "remove", "replace" }, { "upgrade" }, { "backup" },
 	{ "tolerate" }, { "region" }, { "promote" }, { "survive" },
-	{ "restore" }, { "copy" }, { "other" } };
+	{ "restore" }, { "copy" }, { "detach", "attach" }, { "other" } };
 
 #define NGROUPS G_N_ELEMENTS(groups)
 

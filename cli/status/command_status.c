@@ -11,6 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "cli/admin/command_detach.h"
 #include "cli/arguments.h"
 #include "cli/check/check_cluster.h"
 #include "cli/check/check_facts.h"
@@ -22,6 +23,7 @@
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/files.h"
+#include "cli/items.h"
 #include "cli/remote/unfinished.h"
 #include "cli/settings/differences.h"
 #include "cli/status/history_table.h"
@@ -39,7 +41,7 @@
 
 #define NO_CLUSTER "this server belongs to no cluster"
 
-/* Returns true if a node whose keeper answers does not run a database. */
+/* Returns true if a node is not known to run its database. */
 static bool
 has_stopped_database(const struct keeper_status *status)
 {
@@ -48,7 +50,7 @@ has_stopped_database(const struct keeper_status *status)
 	for (; database != NULL; database = database->next)
 		for (const struct status_node *node = database->nodes;
 		     node != NULL; node = node->next)
-			if (status_lookup_is_online(node) && !node->running)
+			if (!status_lookup_is_online(node) || !node->running)
 				return true;
 	return false;
 }
@@ -82,15 +84,20 @@ static bool
 show_json(const char *database, struct why *why)
 {
 	struct keeper_status status;
+	g_autofree char *copy = NULL;
 	const char *text;
 
 	if (!inquiry_text(REQUEST_STATUS, database, &text, why)) {
 		explain_failure(database, why);
 		return false;
 	}
-	puts(text);
-	if (keeper_status_parse(text, &status, why) &&
-	    has_left_cluster(&status))
+	copy = g_strdup(text);
+	if (!keeper_status_parse(copy, &status, why)) {
+		puts(copy);
+		return true;
+	}
+	detach_print_status(copy, moment_after(moment_now(), PACEMAKER_MS));
+	if (has_left_cluster(&status))
 		output_line(stderr, "gaussha: " NO_CLUSTER);
 	keeper_status_free(&status);
 	return true;
@@ -138,7 +145,7 @@ show_table(const struct arguments *arguments, struct keeper_status *before,
     struct table_layout *layout, struct why *why)
 {
 	const bool is_terminal = isatty(STDOUT_FILENO) == 1;
-	char in_standby[STANDBY_NODES_MAX] = "";
+	char in_standby[STANDBY_NODES_MAX] = "", node[NODE_CONF_NAME_MAX];
 	const struct status_options options = {
 		.in_standby = in_standby,
 		.in_color = output_wants_color(arguments->color, is_terminal,
@@ -170,6 +177,10 @@ show_table(const struct arguments *arguments, struct keeper_status *before,
 		    ": to join one, run gaussha prepare here, then gaussha add on one of its nodes");
 	else
 		status_table_print(&status, &options, stdout);
+	for (const char *at = in_standby; items_next(&at, node);)
+		output_line_format(stdout,
+		    "%s is detached: gaussha attach %s brings it back", node,
+		    node);
 	disks_print(stdout);
 	keeper_status_free(before);
 	*before = status;
