@@ -78,7 +78,7 @@ SIM := $(wildcard tests/simulators/sim/*.c) cpg/partition.c gauss/lsn.c keeper/c
     keeper/core/record/rule.c keeper/core/record/view.c \
     keeper/core/region/decide_region.c keeper/core/sync/decide_build.c \
     keeper/core/promotion/decide_refusal.c keeper/core/sync/decide_sync_names.c \
-    keeper/core/sync/rule_change.c lib/why.c
+    keeper/core/sync/rule_change.c lib/translate.c lib/why.c
 $(BUILD)/small/%.o: %.c tests/simulators/sim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/simulators/sim/bounds.flags -c $< -o $@
@@ -109,7 +109,7 @@ dashboard-plot: deps-lab
 # Five keepers that change of whom a majority is counted.
 ELECTORSIM := $(wildcard tests/simulators/electorsim/*.c) cpg/partition.c keeper/core/record/decide_view.c \
     keeper/core/record/electors.c keeper/core/record/record.c keeper/core/record/rule.c \
-    keeper/core/record/view.c lib/why.c
+    keeper/core/record/view.c lib/translate.c lib/why.c
 $(BUILD)/electors/%.o: %.c tests/simulators/electorsim/bounds.flags
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -fno-lto @tests/simulators/electorsim/bounds.flags -c $< -o $@
