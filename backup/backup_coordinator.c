@@ -14,6 +14,7 @@
 #include "backup/decide_job.h"
 #include "cli/cluster/cib.h"
 #include "cli/terminal/output.h"
+#include "cli/terminal/result.h"
 #include "cli/tool.h"
 #include "lib/child.h"
 #include "lib/run.h"
@@ -97,6 +98,7 @@ start_job(struct coordinator *coordinator, struct why *why)
 		return why_fail(
 		    why, "no process can be started: %s", strerror(errno));
 	g_array_append_val(coordinator->children, child);
+	result_set_changed(true);
 	return true;
 }
 

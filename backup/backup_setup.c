@@ -17,6 +17,7 @@
 #include "cli/remote/remote.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/progress.h"
+#include "cli/terminal/result.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/mot_files.h"
 #include "lib/run.h"
@@ -478,6 +479,8 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 	if (action != 0 && attempt->last.action != BACKUP_SETUP_BACKUP)
 		return (struct driver_step){ .verdict = DRIVER_ACT,
 			.action = action,
+			.changes_nothing = action == BACKUP_SETUP_TIMERS &&
+					   decide_action(setup, action) == 0,
 			.keeps_facts = action == BACKUP_SETUP_BACKUP };
 	why_set(why,
 	    "Backups of %s are set up, daily at %02u:%02u. gaussha backup list shows them.",
@@ -668,7 +671,8 @@ backup_setup_turn_off(
 		return false;
 	*ret_config = former.config;
 	ret_config->is_off = true;
-	return store(database, ret_config, why) &&
+	result_set_changed(!former.config.is_off);
+	return (former.config.is_off || store(database, ret_config, why)) &&
 	       track_changes(database, &former.config, ret_config, why);
 }
 

@@ -15,6 +15,7 @@
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
+#include "cli/terminal/result.h"
 #include "lib/text.h"
 
 static struct backup_setup setup;
@@ -91,6 +92,11 @@ turn_off(const struct arguments *arguments)
 	    !selection_open(arguments->database, &selection, &why))
 		return output_failure(&why);
 	selection_close(&selection);
+	if (backup_properties_query(selection.name, "",
+		&(struct backup_properties){ 0 }, &why) == 0) {
+		output_line(stdout, why.text);
+		return 0;
+	}
 	if (!backup_setup_turn_off(selection.name, &config, &why))
 		return output_failure(&why);
 	language_print(stdout,
@@ -176,6 +182,7 @@ command_backup(const struct arguments *arguments)
 		return output_failure(&why);
 	if (verb->plan != NULL && driver_only_describes(arguments, verb->plan))
 		return 0;
+	result_set_changed(verb->run == make_now);
 	TEXT_COPY(setup.run.database, arguments->database);
 	status = verb->run(arguments);
 	backup_catalog_done(&setup.run.facts.catalog);

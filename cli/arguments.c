@@ -49,6 +49,7 @@ parse_vip(struct arguments *arguments, const char *value)
 static bool
 parse_port(struct arguments *arguments, const char *value)
 {
+	arguments->has_port = true;
 	return conf_file_port(value, &arguments->port);
 }
 

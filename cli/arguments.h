@@ -115,6 +115,7 @@ struct arguments {
 	const char *password_file, *datadir, *archive; /* paths */
 	/* The port of a new database. */
 	unsigned port;
+	bool has_port;        /* --port was given */
 	const char *sha256;   /* checksum of --archive, in hexadecimal */
 	unsigned tolerance_s; /* seconds of --tolerate; 0 if not given */
 	unsigned timeout_s;

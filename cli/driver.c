@@ -381,8 +381,8 @@ driver_only_describes(const struct arguments *arguments, const char *plan)
 {
 	size_t position = result_position();
 
-	result_set_differs();
 	if (arguments->dry_run) {
+		result_set_differs();
 		output_line(stdout, plan);
 		result_add_plan(position, NULL);
 		output_line(stdout, DRY_RUN);

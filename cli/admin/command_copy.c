@@ -26,6 +26,7 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
+#include "cli/terminal/result.h"
 #include "cli/tool.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/tablespaces.h"
@@ -391,6 +392,10 @@ print_copy(const char *node, int width, const struct listed_copy *copy)
 {
 	char size[32] = "?";
 
+	json_open(result_data(), NULL, '{');
+	json_text(result_data(), "node", node);
+	envelope_add_members(result_data(), &listed_copy_table, copy);
+	json_close(result_data(), '}');
 	if (copy->kb >= 10 * 1024 * 1024)
 		snprintf(size, sizeof(size), "%" PRId64 " GB",
 		    copy->kb / 1024 / 1024);
@@ -462,8 +467,10 @@ list_copies(struct why *why)
 			nsilent++;
 		}
 	progress_end();
+	json_open(result_data(), "copies", '[');
 	if (print_copies(all, n) == 0 && nsilent == 0)
 		language_print(stdout, "No node has a kept copy.\n");
+	json_close(result_data(), ']');
 	(void)fflush(stdout);
 	return nsilent == 0 || why_fail(why, "the list may be incomplete");
 }
@@ -502,14 +509,16 @@ command_copy(const struct arguments *arguments)
 	deletion.typed = arguments->second;
 	if (strcmp(arguments->operand, "delete") == 0)
 		return driver_run(&delete_command, &deletion, arguments, true);
-	if (driver_only_describes(
+	if (!find_copy(arguments->second, &copy, &why))
+		return output_failure(&why);
+	if ((arguments->dry_run || process_runs_server(&copy) != opens) &&
+	    driver_only_describes(
 		arguments, opens ? _("This would start a server in the copy.")
 				 : _("This would stop the copy's server.")))
 		return 0;
 	interrupt_advise(
 	    "the copy's server may be running; type the same command again, or stop it with gaussha copy close");
-	if (!find_copy(arguments->second, &copy, &why) ||
-	    !(opens ? open_copy(&copy, &why) : close_copy(&copy, &why)))
+	if (!(opens ? open_copy(&copy, &why) : close_copy(&copy, &why)))
 		return output_failure(&why);
 	return 0;
 }

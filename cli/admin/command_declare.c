@@ -152,6 +152,16 @@ find_pending(const struct remote_nodes *nodes)
 	return NULL;
 }
 
+bool
+declare_is_everywhere(void)
+{
+	static struct declare_run it;
+	struct why why;
+
+	it.is_single = true;
+	return examine_cluster(&it, &why) && find_pending(&it.nodes) == NULL;
+}
+
 static struct driver_step
 decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 {

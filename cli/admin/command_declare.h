@@ -16,4 +16,7 @@ int command_declare(const struct arguments *arguments, bool is_single);
 /* Prints, as comments of a shell, what the declaration gains and asserts. */
 void declare_explain(const char *gateway);
 
+/* Returns true if all nodes run with the declaration of a single gateway. */
+bool declare_is_everywhere(void);
+
 #endif

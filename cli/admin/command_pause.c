@@ -70,17 +70,21 @@ request_pause(const struct selection *selection, bool paused, struct why *why)
  * and returns the exit status.
  */
 static int
-pause_set(const char *database, bool paused)
+pause_set(const struct arguments *arguments, bool paused, const char *plan)
 {
 	struct selection selection;
 	struct why why;
-	bool ok;
+	bool ok, differs, is_shown;
 
-	if (!selection_open(database, &selection, &why))
+	if (!selection_open(arguments->operand, &selection, &why))
 		return output_failure(&why);
-	ok = (paused || can_stay(&selection, &why)) &&
-	     request_pause(&selection, paused, &why);
-	if (ok)
+	differs = paused ? !selection.database->record.held_by_person
+			 : selection.database->record.held;
+	ok = paused || !differs || can_stay(&selection, &why);
+	is_shown = ok && differs && driver_only_describes(arguments, plan);
+	ok = ok &&
+	     (arguments->dry_run || request_pause(&selection, paused, &why));
+	if (ok && !is_shown)
 		language_print(stdout, "promotions of %s are %s\n",
 		    selection.name, paused ? _("paused") : _("allowed"));
 	selection_close(&selection);
@@ -90,19 +94,15 @@ pause_set(const char *database, bool paused)
 int
 command_pause(const struct arguments *arguments)
 {
-	if (driver_only_describes(arguments,
-		_("This would forbid all promotions until gaussha resume.")))
-		return 0;
-	return pause_set(arguments->operand, true);
+	return pause_set(arguments, true,
+	    _("This would forbid all promotions until gaussha resume."));
 }
 
 int
 command_resume(const struct arguments *arguments)
 {
-	if (driver_only_describes(
-		arguments, _("This would allow promotions again.")))
-		return 0;
-	return pause_set(arguments->operand, false);
+	return pause_set(
+	    arguments, false, _("This would allow promotions again."));
 }
 
 /*
@@ -119,11 +119,15 @@ command_rearm(const struct arguments *arguments)
 	struct why why;
 	bool ok;
 
-	if (driver_only_describes(
-		arguments, _("This would allow the next failover.")))
-		return 0;
 	if (!selection_open(arguments->operand, &selection, &why))
 		return output_failure(&why);
+	if ((selection.database->record.spent &&
+		driver_only_describes(
+		    arguments, _("This would allow the next failover."))) ||
+	    arguments->dry_run) {
+		selection_close(&selection);
+		return 0;
+	}
 	interrupt_advise(
 	    "gaussha status shows whether the next failover is allowed");
 	progress_begin("waiting for the keepers to allow the next failover");

@@ -70,6 +70,16 @@ describe(void *context, const struct driver_attempt *attempt,
 	return true;
 }
 
+static struct driver_step
+decide(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct forcing *it = context;
+
+	(void)attempt;
+	return decide_primary_move(&it->selection, it->arguments->force, why);
+}
+
 static bool
 act(void *context, const struct driver_step *step, struct why *why)
 {
@@ -87,6 +97,7 @@ static const struct driver_command promote = { .name = "promote --force",
 	.advice =
 	    N_("a promotion that has begun continues: see gaussha status"),
 	.observe = observe,
+	.decide = decide,
 	.describe = describe,
 	.act = act };
 

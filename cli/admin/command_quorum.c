@@ -22,6 +22,7 @@
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
+#include "cli/terminal/result.h"
 #include "cli/tool.h"
 #include "gauss/files/small_file.h"
 #include "lib/privilege.h"
@@ -459,6 +460,7 @@ struct device_change {
 	const struct arguments *arguments;
 	device_act *const *acts;
 	bool withdraws; /* the declaration of a single gateway ends */
+	bool holds;     /* this node is as requested already */
 };
 
 /*
@@ -477,14 +479,20 @@ edit_text(void *context, struct why *why)
 		return false;
 	if (!corosync_file_lock(why) || !corosync_file_read(before, why))
 		return false;
-	if (change->acts == enabling)
-		return add_device(change->arguments, &change->withdraws, why);
+	if (change->acts == enabling) {
+		if (!add_device(change->arguments, &change->withdraws, why))
+			return false;
+		change->holds = strcmp(before, after) == 0 &&
+				quorum_unit_is_there() &&
+				proc_daemon_runs(SERVICE, PRIVILEGE_USER);
+		return true;
+	}
 	if (corosync_conf_disable(before, after, why))
 		return true;
 	strcpy(after, before);
+	change->holds = find_unit(UNIT_DIRECTORY) != FOUND_OURS;
 	return !corosync_conf_get(
-		   before, "quorum.device.model", model, sizeof(model)) &&
-	       find_unit(UNIT_DIRECTORY) == FOUND_OURS;
+	    before, "quorum.device.model", model, sizeof(model));
 }
 
 static struct driver_step
@@ -493,9 +501,13 @@ decide_device_act(
 {
 	const struct device_change *change = context;
 
-	(void)why;
+	why->text[0] = '\0';
+	if (change->holds && change->acts == disabling)
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	/* An interrupted gaussha quorum enable may lack only the reload. */
 	return (struct driver_step){ .verdict = DRIVER_ACT,
 		.action = attempt->nacts,
+		.changes_nothing = change->holds,
 		.unfinished = attempt->nacts > 0
 				  ? _("corosync.conf is changed, but")
 				  : NULL,
@@ -571,6 +583,8 @@ disable_device(const struct arguments *arguments)
 	if (status != 0 || arguments->dry_run)
 		return status;
 	language_print(stdout, "This node no longer has a quorum device.\n");
+	if (change.holds)
+		return 0;
 	if (corosync_conf_count_nodes(after) == 2)
 		warn_of_pair();
 	print_next_steps("disable");
@@ -607,6 +621,9 @@ print_device_status(const struct arguments *arguments)
 		    "corosync.conf has no quorum device with a gateway.\n");
 		return 1;
 	}
+	json_text(result_data(), "gateway", address);
+	json_flag(result_data(), "running",
+	    proc_daemon_runs(SERVICE, PRIVILEGE_USER));
 	language_print(stdout, "The gateway %s is the quorum device; %s\n",
 	    address,
 	    proc_daemon_runs(SERVICE, PRIVILEGE_USER)

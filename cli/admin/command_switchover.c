@@ -280,6 +280,16 @@ describe(void *context, const struct driver_attempt *attempt,
 		   switchover->arguments->empty_unlogged, NULL, why);
 }
 
+static struct driver_step
+decide(
+    const void *context, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct switchover_run *it = context;
+
+	(void)attempt;
+	return decide_primary_move(&it->selection, it->arguments->to, why);
+}
+
 static bool
 act(void *context, const struct driver_step *step, struct why *why)
 {
@@ -298,6 +308,7 @@ static const struct driver_command command = { .name = "switchover",
 	.advice = N_(PRIMARY_MOVE_CONTINUES),
 	.goes_on = true,
 	.observe = observe,
+	.decide = decide,
 	.describe = describe,
 	.act = act };
 

@@ -29,6 +29,7 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
+#include "cli/terminal/result.h"
 #include "cli/terminal/summary.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
@@ -523,6 +524,7 @@ show_tolerance(const struct tolerance_change *change)
 	static struct check_keeper keeper;
 
 	print_present(change);
+	json_number(result_data(), "tolerance_s", change->old_s);
 	check_observe_keeper(&keeper);
 	if (keeper.stall_ms > 0)
 		language_print(stdout,

@@ -181,6 +181,21 @@ primary_move_select(const char *database, const char *to,
 	return ret_selection->database != NULL;
 }
 
+struct driver_step
+decide_primary_move(
+    const struct selection *selection, const char *node, struct why *why)
+{
+	const struct status_database *database = selection->database;
+	const struct status_node *primary = status_lookup_primary(database);
+
+	if (primary == NULL || strcmp(primary->name, node) != 0 ||
+	    primary->id != database->record.primary.id)
+		return (struct driver_step){ .verdict = DRIVER_ACT,
+			.is_last = true };
+	why_set(why, "%s is already the primary", node);
+	return (struct driver_step){ .verdict = DRIVER_DONE };
+}
+
 bool
 primary_move_makes_sense(
     const struct selection *selection, const char *to, struct why *why)

@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 
+#include "cli/driver.h"
 #include "protocol/request.h"
 
 struct arguments;
@@ -63,5 +64,12 @@ bool primary_move_select(const char *database, const char *to,
  * requested node is another one and online. */
 bool primary_move_makes_sense(
     const struct selection *selection, const char *to, struct why *why);
+
+/*
+ * Returns the only step of a command that moves the primary to this node.  It
+ * is done if the node is the primary, also in the keepers' record.
+ */
+struct driver_step decide_primary_move(
+    const struct selection *selection, const char *node, struct why *why);
 
 #endif

@@ -13,6 +13,7 @@
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
+#include "cli/terminal/result.h"
 
 struct accept {
 	const struct arguments *arguments;
@@ -100,9 +101,14 @@ print_acceptances(const struct acceptances *present)
 	else
 		language_line(stdout,
 		    "These findings are accepted on all nodes; gaussha accept --undo ID shows one again:");
-	for (unsigned i = 0; i < present->n; i++)
+	json_open(result_data(), "accepted", '{');
+	for (unsigned i = 0; i < present->n; i++) {
 		output_line_format(stdout, "  %-24s %s", present->list[i].id,
 		    present->list[i].origin);
+		json_text(result_data(), present->list[i].id,
+		    present->list[i].origin);
+	}
+	json_close(result_data(), '}');
 }
 
 int

@@ -189,6 +189,7 @@ add_vip(const struct xpath_element *primitive, struct cib *cib)
 	TEXT_COPY(vip->whole,
 	    xpath_attribute(xpath_first(primitive, "parent::group | ."), "id"));
 	TEXT_COPY(vip->ip, parameter(primitive, "ip", ""));
+	TEXT_COPY(vip->netmask, parameter(primitive, "cidr_netmask", ""));
 	vip->is_disabled = is_disabled(primitive);
 }
 

@@ -94,6 +94,7 @@ struct cib_vip {
 	 */
 	char whole[CIB_NAME_MAX];
 	char ip[CIB_NAME_MAX];
+	char netmask[16]; /* cidr_netmask, or "" */
 	bool is_disabled;
 };
 

@@ -212,6 +212,13 @@ struct change_run {
 	bool has_begun; /* this command may have changed the cluster */
 };
 
+static bool
+is_removed(const struct change_run *it)
+{
+	return !it->request->joins && !it->request->is_replacement &&
+	       !it->facts.is_listed && !it->facts.was_listed;
+}
+
 /* Observes the cluster and makes the plan.  It runs again after the
  * confirmation and after any long preparation, because the primary may have
  * moved meanwhile. */
@@ -221,8 +228,11 @@ observe(void *state, struct why *why)
 	struct change_run *it = state;
 	bool joins = it->request->joins;
 
-	if (!nodes_observe(it->request, &it->facts, why) ||
-	    !(joins ? decide_nodes_may_add(&it->facts, why)
+	if (!nodes_observe(it->request, &it->facts, why))
+		return false;
+	if (is_removed(it))
+		return true;
+	if (!(joins ? decide_nodes_may_add(&it->facts, why)
 		    : decide_nodes_may_remove(&it->facts, why)))
 		return false;
 	if (joins)
@@ -257,6 +267,12 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 	/* A plan that was just made again starts at its first step. */
 	unsigned ndone = last->keeps_facts ? last->target : 0;
 
+	if (is_removed(it)) {
+		why_set(why,
+		    "%s is not a node of this cluster, which has %.300s", node,
+		    it->facts.others);
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	}
 	if (attempt->nacts == 0 && plan->script.nsteps == 0) {
 		why_set(why,
 		    "%s is already a node of this cluster, and nothing is left to be done.",

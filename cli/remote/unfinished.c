@@ -14,6 +14,7 @@
 #include "cli/remote/remote_commands.h"
 #include "cli/terminal/finding_pages.h"
 #include "cli/terminal/output.h"
+#include "cli/terminal/result.h"
 #include "cli/tool.h"
 #include "gauss/files/small_file.h"
 #include "lib/own_files.h"
@@ -467,9 +468,11 @@ unfinished_forget(struct why *why)
 		enum place place = (enum place)(i / NGROUPS);
 		struct unfinished mark;
 
-		if (unfinished_parse(marks[place][i % NGROUPS], &mark) &&
-		    !still_runs(&mark, place) &&
-		    !store(place, i % NGROUPS, "", why))
+		if (!unfinished_parse(marks[place][i % NGROUPS], &mark) ||
+		    still_runs(&mark, place))
+			continue;
+		result_set_changed(true);
+		if (!store(place, i % NGROUPS, "", why))
 			return false;
 	}
 	return true;

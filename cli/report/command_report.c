@@ -22,6 +22,7 @@
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
+#include "cli/terminal/result.h"
 #include "cli/tool.h"
 #include "lib/run.h"
 #include "lib/text.h"
@@ -273,6 +274,7 @@ command_report(const struct arguments *arguments)
 	report_file_close(&file);
 	if (!ok)
 		return output_failure(&why);
+	json_text(result_data(), "file", file.path);
 	summarize(stdout, &peers, span);
 	language_print(stdout,
 	    "SQL statements, values of rows, and known kinds of passwords and keys are removed.\n"

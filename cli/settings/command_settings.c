@@ -11,6 +11,7 @@
 #include "cli/settings/settings_show.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/output.h"
+#include "cli/terminal/result.h"
 #include "gauss/settings/setting_table.h"
 #include "lib/text.h"
 
@@ -24,6 +25,46 @@ roll_out(const char *name, const struct arguments *arguments)
 	command.name = name;
 	rollout.database = arguments->database;
 	return driver_run(&command, &rollout, arguments, arguments->apply);
+}
+
+static void
+add_setting(
+    struct json *json, const struct settings_reply *reply, const char *name)
+{
+	const struct written_setting *written =
+	    settings_reply_written(reply, name);
+	const struct shown_setting *shown = settings_reply_shown(reply, name);
+	char value[CONF_VALUE_MAX];
+
+	json_open(json, name, '{');
+	if (written != NULL)
+		json_text(json, "written", written->value);
+	if (shown != NULL && shown->has_value) {
+		settings_reply_with_unit(shown->value, shown->unit, value);
+		json_text(json, "value", value);
+	}
+	json_flag(json, "needs_restart", shown != NULL && shown->needs_restart);
+	json_close(json, '}');
+}
+
+static void
+add_node(struct json *json, const struct settings_node *node,
+    const struct change *names)
+{
+	const char *rules = node->reply->rules;
+	char rule[HBA_EDIT_RULE_MAX];
+
+	json_open(json, NULL, '{');
+	json_text(json, "name", node->name);
+	json_flag(json, "answered", node->reply->is_whole);
+	json_open(json, names->n > 0 ? "settings" : "rules",
+	    names->n > 0 ? '{' : '[');
+	for (unsigned i = 0; i < names->n; i++)
+		add_setting(json, node->reply, names->items[i].name);
+	while (names->n == 0 && rules != NULL && hba_edit_next(&rules, rule))
+		json_text(json, NULL, rule);
+	json_close(json, names->n > 0 ? '}' : ']');
+	json_close(json, '}');
 }
 
 /*
@@ -52,6 +93,10 @@ show(const struct arguments *arguments, const struct change *names)
 		    nodes, names->items[i].name, arguments->database, stdout);
 	if (names->n == 0)
 		settings_show_rules(nodes, arguments->database, stdout);
+	json_open(result_data(), "nodes", '[');
+	for (unsigned i = 0; i < nodes->n; i++)
+		add_node(result_data(), &nodes->all[i], names);
+	json_close(result_data(), ']');
 	(void)fflush(stdout);
 	why_set(&why, "not every node has replied: see gaussha status");
 	return is_complete ? 0 : output_failure(&why);

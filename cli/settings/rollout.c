@@ -195,37 +195,67 @@ observe(void *state, struct why *why)
 }
 
 /*
- * Returns false and sets *why if no node could test the change, or none has the
- * pg_hba.conf rule that is to be removed. A mistyped rule must not be reported
- * as removed.
+ * Returns false and sets *why if no node could test the change, or if the rule
+ * that is to be removed has another method, and so would still apply.
  */
 static bool
-has_work(const struct rollout *rollout, struct why *why)
+is_possible(const struct rollout *rollout, struct why *why)
 {
 	const struct settings_reply any = merge_replies(&rollout->nodes);
 
 	if (find_reference(&rollout->nodes) == NULL)
 		return why_fail(why,
 		    "no node that is on has the database's files to check the change: start one first");
-	if (rollout->change.kind != CHANGE_REMOVE || any.changes)
-		return true;
-	if (any.previous_rule[0] != '\0')
-		return why_fail(why,
-		    "the rule is \"%.300s\": name its method, or none",
-		    any.previous_rule);
-	return why_fail(why,
-	    "no running node has this rule: it is already removed, or pg_hba.conf has it with another database, user or address");
+	return rollout->change.kind != CHANGE_REMOVE || any.changes ||
+	       any.previous_rule[0] == '\0' ||
+	       why_fail(why, "the rule is \"%.300s\": name its method, or none",
+		   any.previous_rule);
 }
 
-/* Runs all actions in order.  None is skipped, because a node whose file
- * already has the change must still reload it. */
+/* Returns true if the node's file lacks the change, or its server has not
+ * reloaded it.  A node that is off may lack it. */
+static bool
+lacks_change(const struct settings_node *node, const struct change *change)
+{
+	for (unsigned i = 0; i < change->n; i++) {
+		const struct change_item *item = &change->items[i];
+		const struct shown_setting *shown =
+		    settings_reply_shown(node->reply, item->name);
+
+		if (shown != NULL && shown->has_value &&
+		    strcmp(shown->context, "postmaster") != 0 &&
+		    conf_value_compare(item->value, shown->value,
+			shown->unit) != SETTING_IS_SAME)
+			return true;
+	}
+	return node->reply->changes ||
+	       (node->timing == TIMING_LATER && change->kind != CHANGE_REMOVE);
+}
+
+/* Runs all actions in order, or none if no node lacks the change. */
 static struct driver_step
 decide_rollout_step(
     const void *state, const struct driver_attempt *attempt, struct why *why)
 {
-	if (attempt->nacts == 0 && !has_work(state, why))
+	const struct rollout *rollout = state;
+	bool has_work = attempt->nacts > 0;
+
+	if (!has_work && !is_possible(rollout, why))
 		return (struct driver_step){ .verdict = DRIVER_REFUSE,
 			.unfinished = _(UNCHANGED) };
+	for (unsigned i = 0; i < rollout->nodes.n; i++)
+		has_work |=
+		    lacks_change(&rollout->nodes.all[i], &rollout->change);
+	if (!has_work) {
+		if (rollout->change.kind == CHANGE_REMOVE)
+			why_set(why,
+			    "no running node has this rule: it is already removed, or pg_hba.conf has it with another database, user or address");
+		else
+			why_set(why, "%s %.450s",
+			    _("Nothing is left to be done."),
+			    rollout->effect.text);
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	}
 	return (struct driver_step){ .verdict = DRIVER_ACT,
 		.action = attempt->last.action + 1,
 		.keeps_facts = true,

@@ -337,6 +337,26 @@ is_intact(int fd, const char *path, const char *sha256,
 	    path, sum);
 }
 
+#define SUM "--no-anchored bin/gaussdb | sha256sum"
+
+bool
+archive_has_server(const struct archive *archive, const char *path)
+{
+	static struct run tool;
+	char sum[128];
+
+	tool = (struct run){ .argv = (const char *const[]){ "sha256sum", "--",
+				 path, NULL },
+		.deadline = moment_after(moment_now(), READ_MS) };
+	return run(&tool, NULL) &&
+	       run_on_archive(archive->fd, archive,
+		   archive->inner[0] == '\0' ? QUIET "tar $1 -xOf - " SUM
+					     : QUIET
+		       "tar $1 -xOf - -- \"$2\" | tar $4 -xOf - " SUM,
+		   "", sum, sizeof(sum)) > 0 &&
+	       strncmp(sum, tool.output, strcspn(sum, " ")) == 0;
+}
+
 /*
  * Copies the file into an unlinked file in the directory. Returns a read-only
  * descriptor of the copy, or -1.
@@ -429,7 +449,8 @@ archive_check(const char *path, const char *sha256, const char *directory,
 	    !find_server(fd, path, ret_archive, &listing, why) ||
 	    !is_for_this_host(
 		path, find_machine(fd, ret_archive, &listing), why) ||
-	    !archive_fits(directory, listing.bytes, why) ||
+	    (directory != NULL &&
+		!archive_fits(directory, listing.bytes, why)) ||
 	    lseek(fd, 0, SEEK_SET) != 0) {
 		close(fd);
 		return false;

@@ -82,10 +82,14 @@ struct archive {
  * Copies the archive, and reads the copy as an unprivileged user. Returns false
  * and sets *why if every user can write to the archive, or if it is damaged,
  * has another checksum than sha256 (unless that is ""), has no server or one
- * for another processor, or would not fit on the disk of "directory".
+ * for another processor, or would not fit on the disk of "directory", which may
+ * be NULL.
  */
 bool archive_check(const char *path, const char *sha256, const char *directory,
     struct archive *ret_archive, struct why *why);
+
+/* Returns true if the archive's gaussdb is this file. */
+bool archive_has_server(const struct archive *archive, const char *path);
 
 /* Returns false and sets *why if the disk with this directory lacks space for
  * so many bytes. */

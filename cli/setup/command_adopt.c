@@ -256,9 +256,12 @@ static struct driver_step
 decide_release(
     const void *state, const struct driver_attempt *attempt, struct why *why)
 {
+	const struct resource_release *it = state;
+	struct driver_step step = plan_next_act(&it->plan, attempt);
+
 	(void)why;
-	return plan_next_act(
-	    &((const struct resource_release *)state)->plan, attempt);
+	step.changes_nothing = false; /* the last act releases the record */
+	return step;
 }
 
 static bool
@@ -431,7 +434,9 @@ observe_takeover(void *state, struct why *why)
 	    arguments->tolerance_s, facts->has_cluster, facts);
 	facts->wants_soft_lease = arguments->soft_lease;
 	adopt_observe_watchdogs(facts);
-	it->existing = arguments->apply ? decide_resources_find(facts) : NULL;
+	it->existing = arguments->apply || arguments->dry_run
+			   ? decide_resources_find(facts)
+			   : NULL;
 	if (it->existing != NULL)
 		decide_adopt_rest(
 		    facts, &options, arguments->local_access, &it->findings);

@@ -121,7 +121,8 @@ observe(void *state, struct why *why)
 	const struct create_options options = {
 		.resources = { arguments->database, arguments->vip },
 		.gateway = arguments->gateway,
-		.single_gateway = arguments->single_gateway
+		.single_gateway = arguments->single_gateway,
+		.port = arguments->has_port ? arguments->port : 0
 	};
 
 	create_observe(arguments, &it->facts);

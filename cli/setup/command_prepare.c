@@ -55,7 +55,7 @@ is_fit(const struct prepare_facts *facts, const char *archive, struct why *why)
  * choose the programs that the database's owner runs. */
 static bool
 open_archive(const struct arguments *arguments, const char *owner,
-    struct archive *ret_archive, struct why *why)
+    bool installs, struct archive *ret_archive, struct why *why)
 {
 	struct account account;
 	struct why how;
@@ -63,7 +63,7 @@ open_archive(const struct arguments *arguments, const char *owner,
 
 	progress_begin("reading the archive");
 	is_usable = archive_check(arguments->archive, arguments->sha256,
-	    PREPARE_GAUSSHOME, ret_archive, why);
+	    installs ? PREPARE_GAUSSHOME : NULL, ret_archive, why);
 	progress_end();
 	if (!is_usable)
 		return false;
@@ -86,6 +86,22 @@ knows_firewall(const struct prepare_facts *facts, struct why *why)
 		   facts->firewall_error.text);
 }
 
+/* Refuses an archive that would be ignored although it has other programs. */
+static bool
+is_archive_wanted(const struct preparation *it, struct why *why)
+{
+	const char *home = it->facts.gausshome[0] != '\0'
+			       ? it->facts.gausshome
+			       : it->facts.trial.gausshome;
+
+	return decide_prepare_installs(&it->facts, it->arguments->archive) ||
+	       archive_has_server(
+		   &it->archive, FORMATTED("%s/bin/gaussdb", home)) ||
+	       why_fail(why,
+		   "another build of openGauss is installed in %.200s: in a cluster, use gaussha upgrade; on a new server, first move that directory away",
+		   home);
+}
+
 static bool
 observe(void *state, struct why *why)
 {
@@ -98,8 +114,11 @@ observe(void *state, struct why *why)
 	    (arguments->password_file[0] != '\0' &&
 		!password_read(arguments->password_file, PASSWORD_NEW,
 		    it->password, why)) ||
-	    (decide_prepare_installs(&it->facts, arguments->archive) &&
-		!open_archive(arguments, it->facts.owner, &it->archive, why))) {
+	    (arguments->archive[0] != '\0' &&
+		(!open_archive(arguments, it->facts.owner,
+		     decide_prepare_installs(&it->facts, arguments->archive),
+		     &it->archive, why) ||
+		    !is_archive_wanted(it, why)))) {
 		why_prefix(why, "nothing was done");
 		return false;
 	}

@@ -227,7 +227,8 @@ create_observe_remote_directories(
 #define STORED_CIB_MAX       (4 * 1024 * 1024)
 
 static void
-observe_corosync_conf(struct create_facts *facts)
+observe_corosync_conf(
+    const struct arguments *arguments, struct create_facts *facts)
 {
 	static struct plan_host local;
 	static struct settings corosync;
@@ -235,6 +236,17 @@ observe_corosync_conf(struct create_facts *facts)
 
 	plan_host_read_cluster(&local);
 	facts->has_cluster = local.has_cluster;
+	for (unsigned i = 0; local.has_cluster && i < arguments->noperands;
+	     i++) {
+		struct cluster_node typed;
+
+		(void)node_list_parse(arguments->operands[i], &typed);
+		for (unsigned k = 0; k < typed.naddresses; k++)
+			if (g_strcmp0(
+				plan_host_find_node(&local, typed.addresses[k]),
+				typed.name) != 0)
+				facts->misaddressed = arguments->operands[i];
+	}
 	for (unsigned a = 0; a < local.naddresses; a++) {
 		uint64_t same = 0;
 
@@ -290,6 +302,24 @@ observe_pcsd_ports(struct create_facts *facts)
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		facts->lacks_pcsd[i] =
 		    facts->nodes[i].naddresses > 0 && !probes[i].answers;
+}
+
+#define WANTED_AT_BOOT "/etc/systemd/system/multi-user.target.wants/"
+
+static bool
+starts_at_boot(const struct create_facts *facts)
+{
+	static const char *const links[] = { WANTED_AT_BOOT "corosync.service",
+		WANTED_AT_BOOT "pacemaker.service", NULL };
+	bool exist[2];
+	struct why why;
+
+	for (unsigned i = 0; i < facts->nnodes; i++)
+		if (!pcsd_files_exist(
+			facts->nodes[i].name, links, exist, &why) ||
+		    !exist[0] || !exist[1])
+			return false;
+	return true;
 }
 
 static void
@@ -607,13 +637,16 @@ create_observe(
 	ret_facts->names_nodes = arguments->noperands > 0;
 	ret_facts->is_debian = access("/etc/debian_version", F_OK) == 0;
 	host_observe_versions(FITNESS_VERSIONS_MS, ret_facts->programs);
-	observe_corosync_conf(ret_facts);
+	observe_corosync_conf(arguments, ret_facts);
 	ret_facts->has_example = host_has_debian_example();
 	if (ret_facts->has_pcs)
 		pcsd_status_query(ret_facts);
 	if (ret_facts->has_pcs && !ret_facts->is_authorised)
 		observe_pcsd_ports(ret_facts);
 	find_online_nodes(ret_facts);
+	ret_facts->starts_at_boot = ret_facts->is_online &&
+				    ret_facts->names_nodes &&
+				    starts_at_boot(ret_facts);
 	read_stored_cib(ret_facts);
 	observe_data(arguments, ret_facts);
 	observe_programs(ret_facts);

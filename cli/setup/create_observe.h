@@ -108,6 +108,10 @@ struct create_facts {
 	 */
 	bool has_cluster, is_other_cluster, has_device, is_online;
 	bool runs_corosync;
+	bool starts_at_boot; /* every node is known to start the cluster at boot
+			      */
+	/* An operand NAME=ADDRESS that contradicts corosync.conf, or NULL. */
+	const char *misaddressed;
 	/*
 	 * Neither Pacemaker nor its cib.xml can be read, so the resources are
 	 * unknown.

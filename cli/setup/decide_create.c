@@ -334,6 +334,67 @@ check_clients(const struct create_facts *facts, struct findings *findings)
 		    "without --vip, clients on other hosts cannot log in until you add a rule to pg_hba.conf as in doc/settings.md");
 }
 
+/* Returns true if gaussha create has not yet given this cluster a database with
+ * standbys.  An earlier attempt may then have stopped at any step, on any
+ * node. */
+static bool
+is_unfinished(const struct create_facts *facts)
+{
+	const struct cib *cib = &facts->adopt.cluster.cib;
+	const struct cib_database *existing =
+	    decide_resources_find(&facts->adopt);
+
+	return cib->ndatabases == 0 ||
+	       (existing != NULL && strcmp(existing->clone_max, "1") == 0);
+}
+
+/* Refuses options that contradict what exists, and that no step would apply. */
+static void
+check_options(const struct create_facts *facts,
+    const struct create_options *options, struct findings *findings)
+{
+	const struct cib_database *existing =
+	    decide_resources_find(&facts->adopt);
+	const char *name = options->resources.database,
+		   *gateways = facts->adopt.device.gateways;
+	const struct finding_rule rules[] = {
+		{ options->port != 0 && facts->unusable.text[0] == '\0' &&
+			options->port != facts->adopt.instance.port,
+		    RULE_FAULT,
+		    RULE_TEXT(
+			"the database has port %u, which --port does not change",
+			facts->adopt.instance.port),
+		    NULL },
+		{ existing != NULL && name[0] != '\0' &&
+			strcmp(name, existing->name) != 0,
+		    RULE_FAULT,
+		    RULE_TEXT("%s cannot be renamed to %.64s",
+			existing != NULL ? existing->name : "", name),
+		    NULL },
+		{ facts->misaddressed != NULL && !facts->is_other_cluster,
+		    RULE_FAULT,
+		    RULE_TEXT(
+			"%.200s differs from the addresses in corosync.conf",
+			facts->misaddressed != NULL ? facts->misaddressed : ""),
+		    NULL },
+		{ options->gateway[0] != '\0' && facts->has_device &&
+			!is_unfinished(facts) &&
+			strcmp(options->gateway, gateways) != 0,
+		    RULE_FAULT,
+		    RULE_TEXT(
+			"the cluster's gateway is \"%.200s\": gaussha quorum enable changes it",
+			gateways),
+		    NULL },
+		{ options->gateway[0] != '\0' && !facts->has_device &&
+			!wants_device(facts, options),
+		    RULE_WARNING,
+		    _("an odd number of nodes needs no gateway, so --gateway is not used"),
+		    NULL },
+	};
+
+	RULES_APPLY(rules, cluster, findings);
+}
+
 void
 decide_create(const struct create_facts *facts,
     const struct create_options *options, struct findings *ret_findings)
@@ -342,7 +403,7 @@ decide_create(const struct create_facts *facts,
 	check_nodes(facts, ret_findings);
 	decide_create_peers(facts, ret_findings);
 	check_cluster(facts, options, ret_findings);
-
+	check_options(facts, options, ret_findings);
 	check_database(facts, ret_findings);
 	check_clients(facts, ret_findings);
 	if (!facts->is_other_cluster)
@@ -365,20 +426,6 @@ plan_nodes(const struct create_facts *facts, struct plan *plan)
 		cluster_steps_set_up("gaussha", facts->nodes, facts->nnodes,
 		    cluster_steps_tolerance_s(&facts->adopt.tolerance),
 		    cluster_steps_origin(&facts->adopt.tolerance), plan);
-}
-
-/* Returns true if gaussha create has not yet given this cluster a database with
- * standbys.  An earlier attempt may then have stopped at any step, on any
- * node. */
-static bool
-is_unfinished(const struct create_facts *facts)
-{
-	const struct cib *cib = &facts->adopt.cluster.cib;
-	const struct cib_database *existing =
-	    decide_resources_find(&facts->adopt);
-
-	return cib->ndatabases == 0 ||
-	       (existing != NULL && strcmp(existing->clone_max, "1") == 0);
 }
 
 static bool
@@ -469,12 +516,12 @@ plan_device(const struct create_facts *facts,
 /*
  * Plans the steps that set up, enable and start the cluster.
  *
- * This node cannot see whether the other nodes start the cluster at boot.  So
- * "pcs cluster enable --all" is planned whenever the command line names the
- * nodes.  A command that only adds an address or a database keeps the site's
- * setting.  The cluster is enabled before it is started, because the start may
- * time out, which ends the plan, although the nodes do join later.  Both
- * commands also apply to the quorum device.
+ * "pcs cluster enable --all" is planned if the command line names the nodes,
+ * unless all are known to start the cluster at boot.  A command that only adds
+ * an address or a database keeps the site's setting.  The cluster is enabled
+ * before it is started, because the start may time out, which ends the plan,
+ * although the nodes do join later.  Both commands also apply to the quorum
+ * device.
  */
 static void
 plan_cluster(const struct create_facts *facts,
@@ -488,7 +535,8 @@ plan_cluster(const struct create_facts *facts,
 		    _("An interrupted setup has not reached every node");
 	plan_first_timers(facts, plan);
 	changes_device = plan_device(facts, options, plan);
-	if (facts->names_nodes || is_unfinished(facts) || changes_device)
+	if ((facts->names_nodes && !facts->starts_at_boot) ||
+	    is_unfinished(facts) || changes_device)
 		plan_step_begin(plan, "pcs cluster enable --all")->why =
 		    _("Every node starts the cluster at boot");
 	if (!facts->is_online || changes_device) {

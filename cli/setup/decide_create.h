@@ -15,6 +15,7 @@ struct create_options {
 	struct resource_options resources;
 	const char *gateway; /* "": the gateway of the default route */
 	bool single_gateway;
+	unsigned port; /* 0 without --port */
 };
 
 /*

@@ -90,6 +90,9 @@ check_vips(const struct adopt_facts *facts,
 	while (items_next(&list, vip)) {
 		const char *error = vip_address_error(vip);
 		const char *rival = find_rival(&facts->cluster.cib, vip, clone);
+		const struct cib_vip *existing =
+		    decide_resources_find_address(&facts->cluster.cib, vip);
+		const char *bits = strchr(vip, '/');
 
 		if (error[0] != '\0')
 			findings_add(findings, SEVERITY_FAULT, address, "%s %s",
@@ -97,6 +100,12 @@ check_vips(const struct adopt_facts *facts,
 		else if (rival != NULL)
 			findings_add(findings, SEVERITY_FAULT, address,
 			    "%s is the address of %s already", vip, rival);
+		else if (existing != NULL && bits != NULL &&
+			 existing->netmask[0] != '\0' &&
+			 strcmp(bits + 1, existing->netmask) != 0)
+			findings_add(findings, SEVERITY_FAULT, address,
+			    "%s exists with the prefix length %s, which --vip does not change",
+			    existing->ip, existing->netmask);
 	}
 	if (facts->vip_error.text[0] != '\0')
 		findings_add(findings, SEVERITY_FAULT, address, "%s",

@@ -231,9 +231,10 @@ plan_next_act(const struct plan *plan, const struct driver_attempt *attempt)
 {
 	unsigned ndone =
 	    attempt->nacts > 0 ? attempt->last.target : plan->nfirst;
+	struct driver_step last = plan_last_act(PLAN_CONCLUDE);
 
-	return ndone < plan->nsteps ? plan_act(PLAN_RUN_STEP, ndone + 1)
-				    : plan_last_act(PLAN_CONCLUDE);
+	last.changes_nothing = plan->nsteps == 0;
+	return ndone < plan->nsteps ? plan_act(PLAN_RUN_STEP, ndone + 1) : last;
 }
 
 void

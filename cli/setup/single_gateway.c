@@ -27,7 +27,8 @@ single_gateway_plan(const struct arguments *arguments,
 		why_prefix(why, "--single-gateway is refused");
 		return false;
 	}
-	add_step(plan);
+	if (plan->nsteps > 0 || !device->is_single || !declare_is_everywhere())
+		add_step(plan);
 	return true;
 }
 

@@ -139,7 +139,7 @@ class Failures(Pooled):
                 self.assertIn(reason, printed)
                 self.assertNotIn("hidden", printed)
         self.assertIn("only with --pooler", self.gaussha("restart", "--wait", "5", status=2))
-        self.assertIn("already the primary", self.gaussha("switchover", "--to", self.primary, *self.options, status=1))
+        self.assertIn("already the primary", self.gaussha("switchover", "--to", self.primary, *self.options))
         self.gaussha("switchover", "--dry-run", *self.options)
         self.assertEqual(self.pooler.pauses(), 0)
 

@@ -129,14 +129,18 @@ class CommandLine(DatabasesByHand):
         self.assertEqual(self.said("n3", "resume", "db"), "promotions of db are allowed\n")
         self.wait_for_verdict("n2 would take over, nothing would be lost")
 
+    def step_asking_for_what_holds_succeeds_without_a_change(self):
+        for *words, changed in (("switchover", "--to", "n1", False), ("promote", "--force", "n1", False),
+                                ("resume", False), ("pause", True), ("pause", False), ("resume", True)):
+            self.assertIs(json.loads(self.said("n2", *words, "--json"))["changed"], changed, words)
+        self.wait_for_verdict("n2 would take over, nothing would be lost")
+
     def step_senseless_switchovers_and_promotions_are_refused_at_once(self):
         for words, sentence in (
-                (("switchover", "--to", "n1"), "n1 is already the primary"),
                 (("switchover", "--to", "n9"), 'the keepers know no node "n9"'),
                 (("switchover", "--to", "n2", "dc"), "no database of this name"),
                 (("switchover", "n2"),
                  "n2 is a node, not a database: run gaussha switchover --to n2"),
-                (("promote", "--force", "n1", "--yes"), "n1 is already the primary"),
                 (("promote", "--force", "n2", "--yes"),
                  "n1 is the primary and answers: use gaussha switchover, which loses nothing")):
             self.assertIn(sentence, self.refused("n2", *words))

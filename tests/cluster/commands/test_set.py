@@ -112,7 +112,7 @@ class Set(Commands):
         self.assertIn("unix socket", self.change("hba", "add", "local all all reject", status=1))
         self.assertIn("a rebuild needs", self.change(
             "hba", "add", f"host all omm {address(self.other)}/32 reject", status=1))
-        self.assertIn("no running node has", self.change("hba", "remove", "local a b", status=1))
+        self.assertIn("no running node has", self.change("hba", "remove", "local a b"))
         self.assertNotIn("17MB", "".join(self.everywhere(f"cat {CONF}")))
         self.assertEqual(self.everywhere(f"cat {HBA}"), before)
         self.assertEqual(self.queue(), [])

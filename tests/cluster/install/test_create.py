@@ -2,8 +2,10 @@
 """New hosts become a cluster with a database by gaussha create, typed on one."""
 import concurrent.futures
 import contextlib
+import json
 import os
 import re
+import shlex
 import time
 import unittest
 
@@ -208,6 +210,44 @@ class Create(unittest.TestCase):
     @pytest.mark.smoke
     def test_a_new_pair_acknowledges_a_write(self):
         self.install(2)
+
+    def answer(self, line):
+        done = self.lab.exec_("n1", "gaussha", *shlex.split(line), "--json", timeout=CREATE_S)
+        print(line, done.stdout, flush=True)
+        return json.loads(done.stdout)
+
+    @pytest.mark.release
+    def test_a_repeated_command_changes_nothing_and_another_option_is_refused(self):
+        self.bare(2)
+        self.make("n1", "n2")
+        rule = "'hostssl all app 10.5.0.0/16 sha256'"
+        plan = self.answer("set work_mem=32MB --dry-run")
+        self.assertEqual((plan["changed"], plan["differs"]), (False, True))
+        self.assertIn("Set work_mem to '32MB' in postgresql.conf:", plan["plan"])
+        seen, expected = [], []
+        for line, *changes in (
+                ("set work_mem=32MB", True, False), (f"hba add {rule}", True, False),
+                (f"hba remove {rule}", True, False), ("pause", True, False), ("resume", True, False),
+                ("accept single_link", True, False), (f"create n1 n2 --vip {VIP}/24 --port 15400", False),
+                ("prepare", False), ("start", False), ("switchover --to n1", False),
+                ("promote --force n1", False), ("remove n3", False), ("backup off", False)):
+            for changed in changes:
+                answer = self.answer(f"{line} --apply --yes")
+                seen.append((line, answer["error"], answer["ok"], answer["changed"], answer["differs"]))
+                expected.append((line, "", True, changed, changed))
+        for words, reason in (("n1 n2 --port 15500", "has port 15400"), ("--gateway 10.99.0.77", "gateway is"),
+                              (f"--vip {VIP}/25", "prefix length 24"),
+                              ("n1 n2=10.99.0.77", "differs from the addresses")):
+            answer = self.answer(f"create {words} --apply --yes")
+            seen.append((words, answer["ok"], answer["changed"], reason in " ".join(answer["output"])))
+            expected.append((words, False, False, True))
+        self.maxDiff = None
+        self.assertEqual(seen, expected)
+        self.assertEqual([node["settings"]["work_mem"]["written"] for node in self.answer("set work_mem")["nodes"]],
+                         ["32MB"] * 2)
+        self.assertIn(f"hostssl all all {VIP}/24 sha256", self.answer("hba list")["nodes"][0]["rules"])
+        self.assertEqual(self.answer("copy list")["copies"], [])
+        self.assertIn("single_link", self.answer("accept")["accepted"])
 
     @pytest.mark.release
     @pytest.mark.alone

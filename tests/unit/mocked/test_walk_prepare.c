@@ -145,6 +145,13 @@ archive_check(const char *path, const char *sha256, const char *target,
 }
 
 bool
+archive_has_server(const struct archive *archive, const char *path)
+{
+	(void)archive, (void)path;
+	return true;
+}
+
+bool
 fitness_try_start(
     const char *owner, const char *gausshome, struct trial_start *ret_trial)
 {

@@ -153,7 +153,7 @@ the_device_is_enabled_and_disabled(void)
 	CHECK(!node.has_device && !node.is_enabled && !node.is_started);
 	CHECK(IS_STR(node.unit, "") && HAS_STR(node.backup, "device"));
 	CHECK_HAS(walk_said, "two_node: 1");
-	CHECK_EQ(walk_once(&walk), 1);
+	CHECK_EQ(walk_once(&walk), 0);
 }
 
 static void

@@ -162,22 +162,11 @@ is_same(const void *memory, const void *expected)
 	return IS_MEM(&one, &other, sizeof(one));
 }
 
-/* A removal fails if the interrupted one has removed the rule. */
 static int
 type(void *memory)
 {
-	bool is_removed;
-	struct node first;
-	int status;
-
 	host = memory;
-	first = host->nodes[PRIMARY];
-	apply_queue(&first);
-	is_removed =
-	    strcmp(arguments.operand, "remove") == 0 && first.line[0] == '\0';
-	status = command(&arguments);
-	CHECK(!is_removed || status == 1);
-	return is_removed ? 0 : status;
+	return command(&arguments);
 }
 
 static const struct walk walk = { .host = &start,

@@ -36,9 +36,9 @@ only_the_virtual_ip_of_another_database_may_be_dropped(void)
 		.databases = { { .clone = "db-clone" },
 		    { .clone = "sales-clone" } },
 		.nvips = 3,
-		.vips = { { "vip", "vip", "10.0.0.9", false },
-		    { "read", "read", "10.0.0.8", false },
-		    { "other", "other", "10.0.0.7", false } },
+		.vips = { { "vip", "vip", "10.0.0.9", "", false },
+		    { "read", "read", "10.0.0.8", "", false },
+		    { "other", "other", "10.0.0.7", "", false } },
 		.nbonds = 2,
 		.bonds = { { .what = "vip", .with = "db-clone" },
 		    { .what = "other", .with = "sales-clone" } } };

@@ -131,5 +131,32 @@ a_change_after_the_check_is_not_unpacked(void)
 	CHECK_EQ(rmdir(directory), 0);
 }
 
-CHECK_CASES(a_change_after_the_check_is_not_unpacked,
-    the_header_names_the_processor, an_archive_for_another_processor_is_refused)
+static void
+an_archive_is_compared_with_the_installed_server(void)
+{
+	char directory[] = "/tmp/gaussha-archive-XXXXXX", path[64], server[64];
+	struct archive archive;
+	struct why why;
+
+	check_need_root();
+	CHECK(mkdtemp(directory) != NULL);
+	snprintf(path, sizeof(path), "%s/a", directory);
+	snprintf(server, sizeof(server), "%s/bin/gaussdb", directory);
+	for (size_t i = 0; i < sizeof(layouts) / sizeof(layouts[0]); i++) {
+		shell(directory,
+		    "mkdir bin && touch bin/gs_initdb && echo 1 >bin/gaussdb");
+		shell(directory, layouts[i]);
+		CHECK(archive_check(path, "", NULL, &archive, &why));
+		CHECK(archive_has_server(&archive, server));
+		shell(directory, "echo 2 >bin/gaussdb");
+		CHECK(!archive_has_server(&archive, server));
+		close(archive.fd);
+		shell(directory,
+		    "rm -rf bin a Server.tar.bz2 openGauss-Lite.bin");
+	}
+	CHECK_EQ(rmdir(directory), 0);
+}
+
+CHECK_CASES(an_archive_is_compared_with_the_installed_server,
+    a_change_after_the_check_is_not_unpacked, the_header_names_the_processor,
+    an_archive_for_another_processor_is_refused)

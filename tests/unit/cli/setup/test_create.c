@@ -1179,7 +1179,25 @@ a_new_database_has_tls_and_listens_on_named_addresses(void)
 	CHECK(has_remedy("gaussha prepare"));
 }
 
-CHECK_CASES(a_new_database_has_tls_and_listens_on_named_addresses,
+static void
+an_option_that_contradicts_the_database_is_refused(void)
+{
+	struct cib *cib = &facts.adopt.cluster.cib;
+
+	begin(3);
+	cib->ndatabases = 1;
+	strcpy(cib->databases[0].name, "db");
+	strcpy(cib->databases[0].datadir, "/data/db");
+	wishes.port = 15400;
+	CHECK_EQ(count_faults(), 0);
+	wishes.port = 15500;
+	CHECK(IS_EQ(count_faults(), 1) && is_said("has port 15400"));
+	wishes.resources.database = "pay";
+	CHECK(IS_EQ(count_faults(), 2) && is_said("cannot be renamed to pay"));
+}
+
+CHECK_CASES(an_option_that_contradicts_the_database_is_refused,
+    a_new_database_has_tls_and_listens_on_named_addresses,
     only_the_placeholder_of_a_lost_database_is_removed,
     the_url_has_the_virtual_ip_or_all_nodes,
     a_problem_stays_with_its_node_when_the_own_becomes_first,
