@@ -478,7 +478,7 @@ class Refusals(unittest.TestCase):
                 1, "gaussha: the answer could not be written: No space left on device\n"))
 
     def test_without_a_keeper_every_command_says_so_and_ends_with_1(self):
-        for words in (["status"], ["status", "--json"], ["history"], ["switchover"],
+        for words in (["status"], ["history"], ["switchover"],
                       ["promote", "--force", "n2", "--yes"], ["pause"], ["resume"], ["metrics"]):
             self.assert_refused(1, "no keeper (gausshad) runs on this node", *words)
 
