@@ -55,6 +55,7 @@ enum option {
 	OPTION_STRICT,
 	OPTION_UNACCEPT,
 	OPTION_LOCAL_ACCESS,
+	OPTION_CLUSTER_NAME,
 	OPTION_TOLERATE,
 	OPTION_SOFT_LEASE,
 	OPTION_RESTORE_TO,
@@ -132,6 +133,7 @@ struct arguments {
 	bool local, strict, all, to_default;
 	const char
 	    *local_access; /* "owner", "vip" or "all"; NULL if not given */
+	const char *cluster_name; /* NULL if not given */
 };
 
 /* argv starts after the subcommand's name.  Returns false and sets *why for a

@@ -40,7 +40,7 @@ static const struct subcommand subcommands[] = {
 		ACCEPTS(OPTION_DATADIR) | ACCEPTS(OPTION_PORT) |
 		ACCEPTS(OPTION_PASSWORD_FILE) | ACCEPTS(OPTION_APPLY) |
 		ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_SOFT_LEASE) |
-		ACCEPTS(OPTION_TOLERATE),
+		ACCEPTS(OPTION_TOLERATE) | ACCEPTS(OPTION_CLUSTER_NAME),
 	    0, N_("make a cluster of these nodes, with its database"),
 	    command_create, PURPOSE_SET_UP,
 	    N_("Makes a cluster of these nodes, with a database and its virtual IP. Run it\n"

@@ -30,6 +30,7 @@
 #include "keeper/features/nodes/remote_runner.h"
 #include "keeper/features/pacemaker/pacemaker_messages.h"
 #include "keeper/features/region/region_trust.h"
+#include "keeper/features/status/cluster_name.h"
 #include "keeper/features/status/stalls.h"
 #include "keeper/features/tcp/tcp_worker.h"
 #include "keeper/io.h"
@@ -93,6 +94,7 @@ struct keeper {
 	struct fencing_history fencing_history;
 	struct fencing_poll fencing_poll;
 	struct stalls stalls;
+	struct cluster_name cluster_name;
 
 	/* The databases, and what they share. */
 	struct peer_entries peer_entries;

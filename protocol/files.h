@@ -14,6 +14,7 @@
 
 /* In OWN_DIRECTORY_STATE. */
 #define STATE_FILE_ACCESS              "local-access"
+#define STATE_FILE_CLUSTER_NAME        "cluster-name"
 #define STATE_FILE_FENCINGS            "fencings"
 #define STATE_FILE_HOSTS               "node-addresses"
 #define STATE_FILE_LEFT_OUT            "left-out"

@@ -13,6 +13,7 @@
 #define KEEPERS_PREFIX "gaussha-"
 
 /* Cluster properties. */
+#define PROPERTY_NAME_CLUSTER      KEEPERS_PREFIX "name"
 #define PROPERTY_PREFIX_ACCEPTED   KEEPERS_PREFIX "accepted-"
 #define PROPERTY_PREFIX_BACKUP     KEEPERS_PREFIX "backup-"
 #define PROPERTY_PREFIX_UNFINISHED "gaussha_unfinished-"

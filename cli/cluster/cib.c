@@ -16,6 +16,7 @@
 #include "lib/why.h"
 #include "ocf/xpath.h"
 #include "protocol/params.h"
+#include "protocol/properties.h"
 
 void
 cib_leftover_drop_expired(struct cib *cib, int64_t now)
@@ -64,6 +65,8 @@ add_properties(const struct xpath_element *section, struct cib *cib)
 	    xpath_pair(section, set, "maintenance-mode", ""));
 	TEXT_COPY(cib->no_quorum_policy,
 	    xpath_pair(section, set, "no-quorum-policy", ""));
+	TEXT_COPY(
+	    cib->name, xpath_pair(section, set, PROPERTY_NAME_CLUSTER, ""));
 	TEXT_COPY(cib->load_threshold,
 	    xpath_pair(section, set, "load-threshold", ""));
 	TEXT_COPY(cib->transition_delay,

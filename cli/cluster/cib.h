@@ -127,6 +127,7 @@ struct cib {
 	bool has_new_name;
 	char maintenance_mode[16], no_quorum_policy[16];
 	char load_threshold[16], transition_delay[16];
+	char name[80];     /* as gaussha create --name has set it, or "" */
 	unsigned nstonith; /* fencing devices */
 	unsigned ndatabases, nvips, nbonds, nleftovers;
 	bool is_too_large; /* some entries did not fit and are missing */

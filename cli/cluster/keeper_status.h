@@ -317,6 +317,7 @@ struct keeper_status {
 	struct json_storage *storage;
 	const char *error;
 	int64_t node; /* the local node's id */
+	const char *cluster_name;
 	int64_t tolerance_s;
 	const char *foreign_answer;
 	int64_t longest_stall_ms, longest_stall_when;

@@ -122,7 +122,8 @@ observe(void *state, struct why *why)
 		.resources = { arguments->database, arguments->vip },
 		.gateway = arguments->gateway,
 		.single_gateway = arguments->single_gateway,
-		.port = arguments->has_port ? arguments->port : 0
+		.port = arguments->has_port ? arguments->port : 0,
+		.name = arguments->cluster_name
 	};
 
 	create_observe(arguments, &it->facts);

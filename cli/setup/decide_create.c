@@ -16,6 +16,7 @@
 #include "cli/tls/decide_tls.h"
 #include "cli/tls/tls_files.h"
 #include "lib/text.h"
+#include "protocol/properties.h"
 
 static const char nodes[] = "nodes";
 static const char cluster[] = "cluster";
@@ -412,7 +413,8 @@ decide_create(const struct create_facts *facts,
 }
 
 static void
-plan_nodes(const struct create_facts *facts, struct plan *plan)
+plan_nodes(
+    const struct create_facts *facts, const char *name, struct plan *plan)
 {
 	if (!facts->is_authorised) {
 		cluster_steps_authorise(facts->nodes, facts->nnodes, plan);
@@ -423,7 +425,8 @@ plan_nodes(const struct create_facts *facts, struct plan *plan)
 		      "hacluster");
 	}
 	if (!facts->has_cluster)
-		cluster_steps_set_up("gaussha", facts->nodes, facts->nnodes,
+		cluster_steps_set_up(name != NULL ? name : "gaussha",
+		    facts->nodes, facts->nnodes,
 		    cluster_steps_tolerance_s(&facts->adopt.tolerance),
 		    cluster_steps_origin(&facts->adopt.tolerance), plan);
 }
@@ -529,7 +532,7 @@ plan_cluster(const struct create_facts *facts,
 {
 	bool changes_device;
 
-	plan_nodes(facts, plan);
+	plan_nodes(facts, options->name, plan);
 	if (lacks_cluster_somewhere(facts) && is_unfinished(facts))
 		plan_step_begin(plan, "pcs cluster sync corosync")->why =
 		    _("An interrupted setup has not reached every node");
@@ -825,6 +828,18 @@ plan_undo(const struct create_facts *facts, const char *requested,
 	return ret_after;
 }
 
+/* The name is a property, because Corosync's own changes only by a restart. */
+static void
+plan_name(const struct cib *cib, const char *name, struct plan *plan)
+{
+	if (name != NULL && strcmp(cib->name, name) != 0)
+		plan_step_begin(plan,
+		    "crm_attribute --type crm_config --name " PROPERTY_NAME_CLUSTER
+		    " --update %s",
+		    name)
+		    ->why = _("Name the cluster for metrics and alerts");
+}
+
 void
 decide_create_plan(const struct create_facts *facts,
     const struct create_options *options, struct plan *ret_plan)
@@ -852,6 +867,7 @@ decide_create_plan(const struct create_facts *facts,
 	else
 		plan_new_addresses(facts, name, ret_plan);
 	decide_resources(&current->adopt, &options->resources, ret_plan);
+	plan_name(&facts->adopt.cluster.cib, options->name, ret_plan);
 	if (only_enables && ret_plan->nsteps == 1)
 		ret_plan->steps[0].why = _(
 		    "Nothing is left to be done, unless a node does not start the cluster at boot");

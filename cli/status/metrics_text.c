@@ -12,6 +12,7 @@
 
 /* The subject of a metric: a database, or one of its nodes. */
 struct point {
+	const char *cluster;
 	const struct status_database *database;
 	const struct status_node *primary;
 	const struct status_node *node; /* NULL for the database */
@@ -341,6 +342,14 @@ put_label(FILE *out, const char *name, const char *value)
 	fputc('"', out);
 }
 
+/* The label is not called "cluster", which many sites add by themselves. */
+static void
+put_cluster_label(FILE *out, const char *cluster)
+{
+	if (cluster[0] != '\0')
+		put_label(out, ",cluster_name", cluster);
+}
+
 static void
 put_defect_labels(FILE *out, const struct status_defect *defect)
 {
@@ -388,13 +397,16 @@ print_point(size_t family, const struct point *point, FILE *out)
 		put_label(out, ",node", status_lookup_name(point->node, buf));
 	if (families[family].measure == node_defect)
 		put_defect_labels(out, status_lookup_defect(point->node));
+	put_cluster_label(out, point->cluster);
 	fprintf(out, "} %" PRId64 "\n", value);
 }
 
 static void
-print_database(size_t family, const struct status_database *database, FILE *out)
+print_database(size_t family, const char *cluster,
+    const struct status_database *database, FILE *out)
 {
-	struct point point = { .database = database,
+	struct point point = { .cluster = cluster,
+		.database = database,
 		.primary = status_lookup_primary(database) };
 
 	if (families[family].scope == OF_DATABASE) {
@@ -422,7 +434,8 @@ is_first_of_series(const struct status_database *database,
 }
 
 static void
-print_findings(const struct status_database *database, FILE *out)
+print_findings(
+    const char *cluster, const struct status_database *database, FILE *out)
 {
 	const struct status_finding *finding = database->findings;
 
@@ -433,6 +446,7 @@ print_findings(const struct status_database *database, FILE *out)
 		put_label(out, ",node", finding->node);
 		put_label(out, ",id", finding->id);
 		put_label(out, ",severity", finding->severity);
+		put_cluster_label(out, cluster);
 		fprintf(out, "} %d\n", !finding->accepted);
 	}
 }
@@ -453,13 +467,13 @@ print_status(const struct keeper_status *status, FILE *out)
 		print_head(families[i].name, families[i].help, out);
 		for (database = status->databases; database != NULL;
 		     database = database->next)
-			print_database(i, database, out);
+			print_database(i, status->cluster_name, database, out);
 	}
 	print_head("finding",
 	    "1 for each finding of the keeper, or 0 if it is accepted", out);
 	for (database = status->databases; database != NULL;
 	     database = database->next)
-		print_findings(database, out);
+		print_findings(status->cluster_name, database, out);
 	disks_print_metrics(out);
 }
 

@@ -5,6 +5,18 @@ evaluation_interval: 15s
 tests:
   - interval: 15s
     input_series:
+      - {series: 'gaussha_has_primary{database="db",cluster_name="sales",instance="n1"}', values: "0x8"}
+      - {series: 'gaussha_has_primary{database="db",cluster_name="shop",instance="m1"}', values: "1x8"}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: GausshaNoPrimary
+        exp_alerts:
+          - exp_labels: {severity: critical, database: db, cluster_name: sales}
+            exp_annotations:
+              summary: "sales: db has no primary"
+              description: "gaussha status says who may be promoted, and for whom it is waited."
+  - interval: 15s
+    input_series:
       - {series: 'gaussha_writes_waiting_seconds{database="db",instance="n1"}', values: "0+15x8"}
     alert_rule_test:
       - {eval_time: 30s, alertname: GausshaWritesWait, exp_alerts: []}

@@ -121,6 +121,7 @@ static const struct module {
 	{ firewalld_nodes_tick, NULL },
 	{ peer_entries_tick, NULL },
 	{ snapshot_tick, NULL },
+	{ cluster_name_tick, NULL },
 	{ tcp_sharing_tick, NULL },
 	{ tick_pacemaker_messages, NULL },
 	{ notify_systemd, NULL },

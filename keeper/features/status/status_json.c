@@ -595,6 +595,7 @@ print_status(struct keeper *keeper, const char *database,
 	json_open(&json, NULL, '{');
 	json_number(&json, "node", first == NULL ? 0 : first->self);
 	json_text(&json, "version", GAUSSHA_VERSION);
+	json_text(&json, "cluster_name", keeper->cluster_name.text);
 	json_number(&json, "tolerance_s", connection_tolerance_s(keeper));
 	qdevice_state_why_foreign(keeper, now, &why);
 	json_text(&json, "foreign_answer", why.text);

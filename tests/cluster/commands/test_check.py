@@ -61,7 +61,7 @@ class WholeCluster(Bed):
         self.set_on_standby("track_activities=on")
 
     def await_metric(self, labels, value):
-        line = f'gaussha_finding{{database="db",{labels}}} {value}\n'
+        line = f'gaussha_finding{{database="db",{labels},cluster_name="lab"}} {value}\n'
         self.stage.wait(lambda: line in self.gaussha(self.other, "metrics").stdout, 90, line)
 
     def step_accepted_warnings_are_quiet_on_all_nodes(self):

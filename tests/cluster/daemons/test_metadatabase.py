@@ -70,7 +70,7 @@ class Metadatabase(Bed):
         self.lab.wait_until(self.told, TOLD_S, "the metadatabase has the history", 0.5)
 
     def metric(self, node, name):
-        found = re.search(rf'(?m)^gaussha_metadatabase_{name}\{{database="db"\}} (\d+)$',
+        found = re.search(rf'(?m)^gaussha_metadatabase_{name}\{{database="db"[^}}]*\}} (\d+)$',
                           self.gaussha(node, "metrics"))
         return int(found[1]) if found else None
 

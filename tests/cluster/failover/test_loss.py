@@ -116,7 +116,8 @@ class Loss(Kept):
         self.stage.end_writing()
         self.write(LIMIT // 8)
         self.assertIn(f"a failover may lose {LIMIT} bytes of WAL", self.gaussha("status"))
-        self.assertIn('gaussha_takeover_would_lose{database="db"} 1', self.gaussha("metrics"))
+        self.assertIn('gaussha_takeover_would_lose{database="db",cluster_name="lab"} 1',
+                      self.gaussha("metrics"))
         self.assertFalse(self.status()["outlook"]["safe"])
         self.lab.power_off(self.old)
         self.stage.wait_server(lambda node: node == self.new, "the standby serves")
@@ -131,7 +132,7 @@ class Loss(Kept):
         self.assertTrue(pairs.LEASE_S * 1000 <= loss["unreported_ms"] <= most_ms, loss)
         for command in "status", "history":
             self.assertIn(f"max_lag_bytes: lost {loss['bytes']} bytes", self.gaussha(command))
-        self.assertIn(f'gaussha_last_loss_bytes{{database="db"}} {loss["bytes"]}',
+        self.assertIn(f'gaussha_last_loss_bytes{{database="db",cluster_name="lab"}} {loss["bytes"]}',
                       self.gaussha("metrics"))
 
         # The old primary has diverged, and is rebuilt.

@@ -129,7 +129,7 @@ class Results(Healing):
         self.assertRegex(self.expect_fault("archive_late", self.primary, "No such file or directory"),
                          f"(?m)^fault +db +{self.primary} does not archive its WAL")
         self.assertIn(f'gaussha_finding{{database="db",node="{self.primary}",id="archive_late",'
-                      'severity="fault"} 1', metrics())
+                      'severity="fault",cluster_name="lab"} 1', metrics())
         self.root(self.primary, "install", "-d", "-o", OWNER, ARCHIVE)
         # Without a new file, the server pauses for a minute between its attempts.
         self.switch_wal()

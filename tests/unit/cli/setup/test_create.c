@@ -1196,7 +1196,24 @@ an_option_that_contradicts_the_database_is_refused(void)
 	CHECK(IS_EQ(count_faults(), 2) && is_said("cannot be renamed to pay"));
 }
 
-CHECK_CASES(an_option_that_contradicts_the_database_is_refused,
+static void
+a_cluster_name_is_set_once(void)
+{
+	static const char naming[] =
+	    "crm_attribute --type crm_config --name gaussha-name --update sales";
+
+	begin(3);
+	wishes.name = "sales";
+	make_plan();
+	CHECK_GT(find("pcs cluster setup sales "), 0);
+	CHECK_GT(find(naming), 0);
+	strcpy(facts.adopt.cluster.cib.name, "sales");
+	make_plan();
+	CHECK(find(naming) == 0);
+}
+
+CHECK_CASES(a_cluster_name_is_set_once,
+    an_option_that_contradicts_the_database_is_refused,
     a_new_database_has_tls_and_listens_on_named_addresses,
     only_the_placeholder_of_a_lost_database_is_removed,
     the_url_has_the_virtual_ip_or_all_nodes,

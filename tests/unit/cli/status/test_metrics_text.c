@@ -112,7 +112,19 @@ labels_are_escaped(void)
 	CHECK(has("gaussha_view_active{database=\"d\\\"\\n\\\\b\"} 1"));
 }
 
-CHECK_CASES(a_database_and_its_nodes_are_measured,
+static void
+the_cluster_is_named_if_its_name_is_known(void)
+{
+	show(keeper_spoilt(keeper_says,
+	    "\"databases\":", "\"cluster_name\":\"sales\",\"databases\":"));
+	CHECK(has(
+	    "gaussha_has_primary{database=\"db\",cluster_name=\"sales\"} 1"));
+	CHECK(has(
+	    "gaussha_node_primary{database=\"db\",node=\"n1\",cluster_name=\"sales\"} 1"));
+}
+
+CHECK_CASES(the_cluster_is_named_if_its_name_is_known,
+    a_database_and_its_nodes_are_measured,
     a_loss_is_measured_where_one_is_allowed,
     a_metadatabase_is_measured_where_there_is_one,
     gateways_are_counted_where_they_are_pinged, what_is_not_known_is_not_there,
