@@ -50,6 +50,7 @@
 #include "keeper/features/replication/read_only.h"
 #include "keeper/features/replication/standby_task.h"
 #include "keeper/features/replication/wal_limit.h"
+#include "keeper/features/status/alerts.h"
 #include "keeper/features/symptoms/file_watch.h"
 #include "keeper/features/symptoms/own_defect.h"
 #include "keeper/features/symptoms/result_watch.h"
@@ -194,6 +195,7 @@ struct database {
 	struct file_watch file_watch;
 	struct rebuild_error rebuild_error; /* standby_task.h */
 	struct metadatabase_export metadatabase_export;
+	struct alerts alerts;
 	struct checkpoint_run checkpoint_run;
 };
 

@@ -53,6 +53,7 @@
 #define RUN_FILE_WATCHDOG       "watchdog"
 #define RUN_PREFIX_CONNECTIONS  "connections-"
 #define RUN_PREFIX_VIP          "vip-"
+#define RUN_SUFFIX_ALERTS       "alerts"
 #define RUN_SUFFIX_DEFECT       "defect"
 #define RUN_SUFFIX_DEGRADED     "degraded"
 #define RUN_SUFFIX_ENDING_READ  "ending-read"

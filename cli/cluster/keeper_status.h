@@ -277,6 +277,12 @@ struct status_passed_over {
 	const char *sentence;
 };
 
+/* The newest promotion of the last day that was not planned. */
+struct status_last_failover {
+	const char *sentence; /* "" if there was none */
+	int64_t when;
+};
+
 struct status_database {
 	const struct status_database *next;
 	const char *name;
@@ -291,6 +297,7 @@ struct status_database {
 	struct status_record record;
 	struct status_promotion promotion;
 	struct status_passed_over passed_over;
+	struct status_last_failover last_failover;
 	struct status_outlook outlook;
 	struct status_silence silence;
 	struct status_watchdog watchdog;

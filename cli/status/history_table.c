@@ -109,6 +109,19 @@ print_fencings(const struct history_fencing *fencing, FILE *out)
 }
 
 void
+history_table_print_failover(
+    const struct status_last_failover *failover, FILE *out)
+{
+	g_autofree char *line = g_strdup_printf(
+	    language_is_chinese() ? _("in its own words: \"%s\"") : "%s",
+	    failover->sentence);
+
+	if (failover->sentence[0] != '\0')
+		output_line_format(
+		    out, "%s %s", format_when(failover->when), line);
+}
+
+void
 history_table_print(const struct keeper_history *history, FILE *out)
 {
 	const struct history_database *database = history->databases;

@@ -12,4 +12,9 @@
 
 void history_table_print(const struct keeper_history *history, FILE *out);
 
+/* Prints the line of gaussha status about a recent failover, if there is one.
+ */
+void history_table_print_failover(
+    const struct status_last_failover *failover, FILE *out);
+
 #endif

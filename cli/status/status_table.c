@@ -7,6 +7,7 @@
 #include "cli/cluster/cib.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/items.h"
+#include "cli/status/history_table.h"
 #include "cli/status/status_silence.h"
 #include "cli/terminal/finding_pages.h"
 #include "cli/terminal/language.h"
@@ -719,6 +720,7 @@ print_database(const struct keeper_status *status,
 		language_print(out,
 		    "the cluster tolerates stalls of %" PRId64 " s\n",
 		    tolerance_s);
+	history_table_print_failover(&database->last_failover, out);
 	if (database->has.region)
 		print_regions(&database->region, out);
 	print_crm_mon_hint(database, options->in_standby, out);

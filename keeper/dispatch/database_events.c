@@ -292,6 +292,7 @@ static void (*const ticks[])(struct database *database, struct moment now) = {
 	monitor_watch_tick,
 	reload_probe_record_tick,
 	start_retry_tick,
+	alerts_tick,
 };
 
 void

@@ -62,3 +62,38 @@ class Alert(unittest.TestCase):
         self.assertEqual((called, said["text"]), (path, "node n1 is lost"))
         with open(f"{self.directory.name}/arguments", encoding="utf-8") as file:
             self.assertNotIn("token", file.read())
+
+    def told(self, own="n2", **event):
+        """The message that the node `own` sends, while n1 is the primary."""
+        place = self.directory.name
+        with open(f"{place}/db.alerts", "w", encoding="ascii") as file:
+            file.write("cluster sales\nprimary n1\n")
+        with open(f"{place}/crm_node", "w", encoding="ascii") as file:
+            file.write(f'#!/bin/sh\n[ "$1" = --name ] && echo {own} || echo "n4 n3 n2 "\n')
+        os.chmod(file.name, 0o755)
+        subprocess.run([ALERT], timeout=60, check=True, env={
+            "PATH": f"{place}:/usr/bin:/bin", "GAUSSHA_RUN_DIRECTORY": place,
+            "GAUSSHA_TEXT": event.pop("text", ""),
+            "CRM_alert_recipient": f"http://127.0.0.1:{self.server.server_port}/",
+            **{f"CRM_alert_{name}": value for name, value in event.items()}})
+        return self.server.received.pop()[1] if self.server.received else None
+
+    def test_the_keeper_s_message_replaces_pacemaker_s_about_the_primary(self):
+        self.assertIsNone(self.told(kind="node", node="n1", desc="lost"))
+        self.assertIsNone(self.told(kind="fencing", node="n1", desc="OK", rc="0"))
+        self.assertIsNone(self.told(kind="resource", node="n2", rsc="db", task="promote"))
+        self.assertIsNone(self.told(kind="resource", node="n1", rsc="db", task="monitor", rc="7",
+                                    desc="not running"))
+        said = self.told(kind="failover", node="n2", rsc="db", text='a "b"\nc')
+        self.assertEqual((said["text"], said["cluster_name"], said["kind"]),
+                         ('sales: db: a "b" c', "sales", "failover"))
+
+    def test_other_events_are_sent_by_one_node(self):
+        self.assertEqual(self.told(kind="node", node="n3", desc="lost")["text"],
+                         "sales: node n3 is lost")
+        self.assertIsNone(self.told("n4", kind="node", node="n3", desc="lost"))
+        self.assertEqual(self.told(kind="fencing", node="n1", desc="Error", rc="1")["text"],
+                         "sales: node n1 could not be fenced: Error")
+        self.assertEqual(self.told(kind="resource", node="n1", rsc="ip", task="monitor", rc="7",
+                                   desc="not running")["text"],
+                         "sales: monitor of ip failed on n1: not running")

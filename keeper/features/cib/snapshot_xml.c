@@ -209,6 +209,7 @@ snapshot_parse_cib(
 	ret_cib->has_joined = xpath_exists(document, JOINED);
 	parse_databases(document, ret_cib);
 	parse_properties(document, ret_cib);
+	ret_cib->has_recipients = xpath_exists(document, SNAPSHOT_RECIPIENTS);
 	ret_cib->has_switch = xpath_exists(document, SWITCHES);
 	if (!list_nodes(document, GATED, "target", &ret_cib->gated))
 		ret_cib->gated.n = 0;

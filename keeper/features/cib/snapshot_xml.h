@@ -69,7 +69,8 @@ struct snapshot_cib {
 	 * DC (SNAPSHOT_FALSELY_PENDING).
 	 */
 	struct nodes falsely_pending;
-	bool has_switch; /* a fence device can switch a node off */
+	bool has_recipients; /* SNAPSHOT_RECIPIENTS matches */
+	bool has_switch;     /* a fence device can switch a node off */
 	/* The nodes whose first fencing level has a device besides the gate. */
 	struct nodes gated;
 	/* The cluster properties "gaussha-*": name and value in turn, each with
@@ -77,6 +78,11 @@ struct snapshot_cib {
 	char properties[SNAPSHOT_PROPERTIES_MAX];
 	bool lacks_properties; /* the CIB has more properties than fit here */
 };
+
+/* An XPath that matches the recipients of gaussha-alert. */
+#define SNAPSHOT_RECIPIENTS                                                    \
+	"/cib/configuration/alerts/alert[contains(@path,'/gaussha-alert')]"    \
+	"/recipient"
 
 /* An XPath, relative to a node_state. It matches the "last failure" entries
  * that probes leave for running resources (agent_reload.h), and no real

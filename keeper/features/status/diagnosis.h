@@ -13,8 +13,7 @@ struct database;
 struct findings;
 struct why;
 
-/* Collects all findings about the database. It changes no state, and is called
- * only when a client requests the status. */
+/* Collects all findings about the database. It changes no state. */
 void diagnosis_make(const struct database *database, struct moment now,
     struct findings *ret_findings);
 

@@ -316,6 +316,25 @@ print_last_promotion(struct json *json, const struct database *database)
 }
 
 static void
+print_last_failover(struct json *json, const struct database *database)
+{
+	const struct promotion_entry *entry = decide_alert_last_failover(
+	    &database->history, keeper_clock_s(database->keeper));
+	struct why line;
+
+	if (entry == NULL)
+		return;
+	json_open(json, "last_failover", '{');
+	json_text(json, "kind",
+	    decide_alert_kind_text(decide_alert_promotion(entry, &line)));
+	json_text(json, "sentence", line.text);
+	json_number(json, "when", entry->when_s);
+	json_number(json, "term", (int64_t)entry->term);
+	json_flag(json, "may_have_lost", history_may_have_lost(entry));
+	json_close(json, '}');
+}
+
+static void
 print_switchover(
     struct json *json, const struct database *database, struct moment now)
 {
@@ -549,6 +568,7 @@ print_database(struct json *json, const struct database *database,
 	print_machines(json, database);
 	print_switchover(json, database, now);
 	print_last_promotion(json, database);
+	print_last_failover(json, database);
 	outlook_print(json, database, &forecast, now);
 	findings_json_print(json, &findings);
 	findings_json_print_remarks(json, &findings);

@@ -91,6 +91,7 @@ add_features(struct database *database)
 			    .passed_over.node = "n2" };
 	database->history.entries[database->history.n - 1].term =
 	    view_last_record(&database->view)->term;
+	database->history.entries[0].when_s = keeper_clock_s(&keeper);
 	strcpy(database->registration.regions, "a=192.0.2.2 b=192.0.2.3");
 	region->received_at = region->lag.complete_at = now;
 	region->lag.seen_at = now;
