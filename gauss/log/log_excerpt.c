@@ -34,7 +34,8 @@ static const char *const failure_words[] = { "could not", "cannot", "can not",
 	"fail", "invalid", "incorrect", "timeout", "timed out", NULL };
 /* These messages only result from a start or a stop, and explain nothing. */
 static const char *const noise_words[] = { "the database system is",
-	"administrator command", "terminating connection", NULL };
+	"administrator command", "terminating connection",
+	"could not init archive slot", NULL };
 
 /*
  * Returns true if the message contains one of the words. Ignores everything

@@ -98,6 +98,14 @@ the_archive_commands_own_error_is_preferred(void)
 	    AT("10:00:01") "LOG:  archived transaction log file \"0001\"\n"), "");
 }
 
+/* The archiver logs this when it starts, and may then sleep for a minute. */
+static void
+a_starting_archiver_has_not_failed(void)
+{
+	CHECK_STR(selected(LOG_SUBJECT_ARCHIVE,
+	    AT("10:00:01") "WARNING:  could not init archive slot cause current server mode is 2\n"), "");
+}
+
 #define OF(user) "2027-01-05 10:00:09.123 " user " 10.0.0.9 15  0 [BACKEND] "
 
 static void
@@ -164,4 +172,4 @@ CHECK_CASES(a_client_does_not_choose_the_cause, the_error_of_a_copy_is_selected,
     the_gravest_recent_line_about_the_stream_is_selected,
     nothing_of_a_statement_is_selected,
     the_archive_commands_own_error_is_preferred, values_and_secrets_are_masked,
-    a_log_in_gbk_is_read_as_utf_8)
+    a_starting_archiver_has_not_failed, a_log_in_gbk_is_read_as_utf_8)
