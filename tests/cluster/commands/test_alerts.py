@@ -41,7 +41,7 @@ class Alerts(Kept):
         self.root("pcs", "alert", "create", "id=gaussha", f"path={AGENT}")
         self.root("pcs", "alert", "recipient", "add", "gaussha", f"value={LOG}")
         self.assertIn('gaussha_has_primary{database="db",cluster_name="lab"} 1', self.root("gaussha", "metrics"))
-        self.root("gaussha", "create", "--name", "sales", "--apply", "--yes")
+        self.root("crm_attribute", "--name", "gaussha-name", "--update", "sales")
         self.stage.wait(lambda: all('cluster_name="sales"' in self.root("gaussha", "metrics", node=node)
                                     for node in self.left()), 60, "all nodes have the name")
 
