@@ -67,7 +67,7 @@ class Alert(unittest.TestCase):
         """The message that the node `own` sends, while n1 is the primary."""
         place = self.directory.name
         with open(f"{place}/db.alerts", "w", encoding="ascii") as file:
-            file.write("cluster sales\nprimary n1\n")
+            file.write("cluster sales\npromotions\nprimary n1\n")
         with open(f"{place}/crm_node", "w", encoding="ascii") as file:
             file.write(f'#!/bin/sh\n[ "$1" = --name ] && echo {own} || echo "n4 n3 n2 "\n')
         os.chmod(file.name, 0o755)

@@ -22,6 +22,8 @@
 /* Pacemaker's events about a failed primary may arrive this long after the
  * failover. */
 #define LATE_S 30
+/* After this time without a primary, its node counts as any other. */
+#define DOWN_MS 120000
 
 /* Runs the agent for one recipient as Pacemaker does: as hacluster, and with
  * the options of the alert and the recipient in its environment. */
@@ -112,7 +114,7 @@ write_file(const void *subject)
 }
 
 static void
-update_file(struct database *database, bool has_recipients)
+update_file(struct database *database, bool has_recipients, struct moment now)
 {
 	const struct keeper *keeper = database->keeper;
 	const struct history *history = &database->history;
@@ -125,7 +127,10 @@ update_file(struct database *database, bool has_recipients)
 	if (has_recipients || alerts->file[0] != '\0')
 		snprintf(text, sizeof(text), "cluster %s\n",
 		    keeper->cluster_name.text);
-	if (has_recipients && history->n > 0)
+	if (has_recipients)
+		text_append(text, sizeof(text), "promotions\n");
+	if (has_recipients && history->n > 0 &&
+	    moment_is_recent(database->had_primary_at, DOWN_MS, now))
 		text_append(text, sizeof(text), "primary %s\n",
 		    history->entries[history->n - 1].to);
 	if (has_recipients && failover != NULL &&
@@ -218,7 +223,7 @@ alerts_tick(struct database *database, struct moment now)
 	if (cib == NULL || moment_is_recent(alerts->checked_at, CHECK_MS, now))
 		return;
 	alerts->checked_at = now;
-	update_file(database, cib->has_recipients);
+	update_file(database, cib->has_recipients, now);
 	if (!cib->has_recipients) {
 		alerts->reported_term = alerts->promoted_term;
 		return;
