@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "backup/backup_coordinator.h"
+#include "backup/backup_events.h"
 #include "backup/backup_gap.h"
 #include "backup/backup_host.h"
 #include "backup/backup_list.h"
@@ -125,6 +126,7 @@ static const struct backup_verb {
 } verbs[] = {
 	{ "setup", set_up, NULL },
 	{ "list", list, NULL },
+	{ "events", backup_events_list, NULL },
 	{ "now", make_now, N_("This would make a backup on this node.") },
 	{ "off", turn_off, N_("This would end the scheduled backups.") },
 	{ "due", make_due,
@@ -139,7 +141,7 @@ check_usage(const struct backup_verb *verb, const struct arguments *arguments,
 
 	if (verb == NULL)
 		return why_fail(why,
-		    "backup takes setup, list, now, off or due, not \"%.200s\"",
+		    "backup takes setup, list, events, now, off or due, not \"%.200s\"",
 		    arguments->operand);
 	if (is_setup && arguments->second[0] == '\0')
 		return why_fail(why,
@@ -155,6 +157,10 @@ check_usage(const struct backup_verb *verb, const struct arguments *arguments,
 		arguments->archive_s != 0))
 		return why_fail(why,
 		    "only backup setup takes --proofs, --full-every and --archive-within");
+	if (verb->run != backup_events_list &&
+	    (arguments->begin != NULL || arguments->end != NULL))
+		return why_fail(
+		    why, "only backup events takes --from and --to");
 	if (is_setup && !backup_directory_is_valid(arguments->second, why))
 		return false;
 	return strlen(arguments->database) < BACKUP_NAME_MAX ||

@@ -68,6 +68,15 @@ parse_pooler(struct arguments *arguments, const char *value)
 }
 
 static bool
+parse_table(struct arguments *arguments, const char *value)
+{
+	if (value[0] == '\0' || arguments->ntables == OPERANDS_OTHER_MAX)
+		return false;
+	arguments->tables[arguments->ntables++] = value;
+	return true;
+}
+
+static bool
 parse_at(struct arguments *arguments, const char *value)
 {
 	unsigned minute;
@@ -256,6 +265,21 @@ static const struct argument_row {
 	[OPTION_TRIAL] = { { "--trial", NULL,
 			       N_("Only proves the backup, and replaces nothing.") },
 	    NULL, FIELD(trial) },
+	[OPTION_UNPACK] = { { "--unpack", NULL,
+				N_("Only unpacks that time, for reading.") },
+	    NULL, FIELD(unpack) },
+	[OPTION_TABLE] = { { "--table", "DB.SCHEMA.TABLE",
+			       N_("Only adds this table. It may be repeated.") },
+	    N_("the name of a table, at most 64 times"), .parse = parse_table },
+	[OPTION_INTO] = { { "--into", "SCHEMA[.TABLE]",
+			      N_("Gives the tables another schema or name.") },
+	    N_("the name of a schema or a table"), FIELD(into) },
+	[OPTION_EVENTS_FROM] = { { "--from", "TIME",
+				     N_("Lists events from then; by default for a day.") },
+	    N_("a time"), FIELD(begin) },
+	[OPTION_EVENTS_TO] = { { "--to", "TIME",
+				   N_("Lists events up to this time.") },
+	    N_("a time"), FIELD(end) },
 	[OPTION_ABANDON] = { { "--abandon", NULL,
 				 N_("Gives up a restore that has not replaced the data.") },
 	    NULL, FIELD(undo) },

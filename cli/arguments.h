@@ -60,11 +60,16 @@ enum option {
 	OPTION_SOFT_LEASE,
 	OPTION_RESTORE_TO,
 	OPTION_TRIAL,
+	OPTION_UNPACK,
+	OPTION_TABLE,
+	OPTION_INTO,
 	OPTION_ABANDON,
 	OPTION_BACKUPS,
 	OPTION_POOLER,
 	OPTION_POOLER_WAIT,
 	OPTION_EMPTY_UNLOGGED,
+	OPTION_EVENTS_FROM,
+	OPTION_EVENTS_TO,
 	OPTION_KEEP,
 	OPTION_AT,
 	OPTION_PROOFS,
@@ -124,6 +129,10 @@ struct arguments {
 	const char *since, *begin, *end; /* times as in time_span.h, or NULL */
 	bool trial, soft_lease, empty_unlogged;
 	const char *backups; /* a path; NULL if not given */
+	bool unpack;
+	unsigned ntables;
+	const char *tables[OPERANDS_OTHER_MAX];
+	const char *into; /* a schema, or a table; NULL if not given */
 	unsigned npoolers;
 	const char *poolers[POOLERS_MAX]; /* connection strings */
 	unsigned keep;      /* number of backups to keep; 0 if not given */

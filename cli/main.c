@@ -256,17 +256,18 @@ static const struct subcommand subcommands[] = {
 	       "with --archive on every node, then with --apply on one of them, and finally\n"
 	       "with --commit or --undo. Without an option it checks and prints its plan."),
 	    "gaussha upgrade --archive openGauss-All.tar.gz" },
-	{ "backup", "setup|list|now|off|due [DIRECTORY]",
+	{ "backup", "setup|list|events|now|off|due [DIRECTORY]",
 	    ACCEPTS(OPTION_KEEP) | ACCEPTS(OPTION_AT) | ACCEPTS(OPTION_PROOFS) |
 		ACCEPTS(OPTION_FULL_EVERY) | ACCEPTS(OPTION_ARCHIVE_WITHIN) |
+		ACCEPTS(OPTION_EVENTS_FROM) | ACCEPTS(OPTION_EVENTS_TO) |
 		ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_DRY_RUN) |
 		ACCEPTS(OPTION_JSON) | ACCEPTS(OPTION_DATABASE),
 	    0, N_("set up daily backups, list them, or make one now"),
 	    command_backup, PURPOSE_OPERATE,
 	    N_("With setup, tries a directory that all nodes share, archives the WAL there,\n"
 	       "makes the first backup and schedules the others. Use list to see what can be\n"
-	       "restored, now for a backup on this node, and off to end the schedule. A timer\n"
-	       "runs due on every node. Run it as root on any node."),
+	       "restored, events to find a mistake's time, now for a backup on this node, and\n"
+	       "off to end the schedule. A timer runs due on every node. Run it as root."),
 	    "gaussha backup setup /mnt/db --keep 7" },
 	{ "run", "-- COMMAND...",
 	    ACCEPTS(OPTION_ON) | ACCEPTS(OPTION_TIMEOUT) |
@@ -330,14 +331,17 @@ static const struct subcommand subcommands[] = {
 	    "gaussha survive" },
 	{ "restore", "[DIRECTORY]",
 	    ACCEPTS(OPTION_RESTORE_TO) | ACCEPTS(OPTION_TRIAL) |
-		ACCEPTS(OPTION_ABANDON) | ACCEPTS(OPTION_BACKUPS) |
-		ACCEPTS(OPTION_YES) | ACCEPTS(OPTION_DRY_RUN) |
-		ACCEPTS(OPTION_TIMEOUT) | ACCEPTS(OPTION_DATABASE),
+		ACCEPTS(OPTION_UNPACK) | ACCEPTS(OPTION_TABLE) |
+		ACCEPTS(OPTION_INTO) | ACCEPTS(OPTION_ABANDON) |
+		ACCEPTS(OPTION_BACKUPS) | ACCEPTS(OPTION_YES) |
+		ACCEPTS(OPTION_DRY_RUN) | ACCEPTS(OPTION_TIMEOUT) |
+		ACCEPTS(OPTION_DATABASE),
 	    0, N_("take all nodes back to a point in time, or try a backup"),
 	    command_restore, PURPOSE_EMERGENCY,
 	    N_("Unpacks a backup and recovers it to a time. It shows the result and asks\n"
 	       "before it replaces the data of all nodes, which lose all later commits. Run it\n"
-	       "as root on any node. Without --to it uses the data that is in DIRECTORY."),
+	       "as root on any node. Without --to it uses the data that is in DIRECTORY.\n"
+	       "With --table, on the primary's node, it replaces nothing and adds that table."),
 	    "gaussha restore --to '2026-01-31 12:00:00+08'" },
 	{ "copy", "list|open|close|delete [DIRECTORY]", ACCEPTS(OPTION_YES), 0,
 	    N_("list the kept copies, or open one to read its rows"),

@@ -14,6 +14,7 @@
 #include "backup/restore/restore_proof.h"
 #include "backup/restore/restore_result.h"
 #include "backup/restore/restore_steps.h"
+#include "backup/restore/restore_tables.h"
 #include "backup/restore/restore_tablespaces.h"
 #include "backup/restore/restore_unpack.h"
 #include "cli/arguments.h"
@@ -768,7 +769,8 @@ parse_time(const struct arguments *arguments, struct restore_order *order,
 	if (!times_parse(arguments->end, now, &order->time, why))
 		return false;
 	arguments_mark_understood(arguments->end);
-	if (order->is_trial || !times_is_relative(arguments->end))
+	if (order->is_trial || arguments->unpack ||
+	    !times_is_relative(arguments->end))
 		return true;
 	(void)times_text(order->time, text);
 	if (arguments->yes)
@@ -785,13 +787,24 @@ parse_order(const struct arguments *arguments, struct restore_order *ret_order,
     struct why *why)
 {
 	const char *directory = arguments->operand;
+	const bool has_tables = arguments->ntables > 0;
 
 	*ret_order = (struct restore_order){ .database = arguments->database,
 		.backups = arguments->backups != NULL ? arguments->backups : "",
 		.directory = directory,
-		.is_trial = arguments->trial,
+		.is_trial = arguments->trial || has_tables,
+		.is_for_rows = has_tables,
 		.has_time = arguments->trial || arguments->end != NULL,
 		.timeout_s = arguments->timeout_s };
+	if (arguments->trial + arguments->unpack + has_tables > 1)
+		return why_fail(
+		    why, "--trial, --unpack and --table exclude each other");
+	if ((arguments->unpack || has_tables) && arguments->end == NULL)
+		return why_fail(why, "--unpack and --table need --to TIME");
+	if (arguments->into != NULL && !has_tables)
+		return why_fail(why, "restore takes --into only with --table");
+	if (arguments->unpack && directory[0] != '\0')
+		return why_fail(why, "--unpack takes no directory");
 	if (arguments->undo)
 		return (!ret_order->has_time && directory[0] == '\0' &&
 			   arguments->backups == NULL) ||
@@ -841,6 +854,10 @@ command_restore(const struct arguments *arguments)
 	}
 	if (arguments->undo)
 		return restore_abandon(arguments);
+	if (arguments->unpack)
+		return restore_for_reading(arguments, &state.order);
+	if (arguments->ntables > 0)
+		return restore_tables(arguments, &state.order);
 	if (state.order.is_trial &&
 	    driver_only_describes(arguments,
 		_("This would restore a backup beside the database, and delete the result.")))

@@ -164,8 +164,13 @@ restore_last_wal_archive(const struct restore *restore, struct why *why)
 
 	if (restore->primary[0] == '\0')
 		return why_fail(why, "there is no primary");
-	progress_begin_logged(
-	    "waiting for %s to archive its last WAL", restore->primary);
+	/* The output of a command that restores nothing may be parsed. */
+	if (restore->order.is_plain)
+		progress_begin(
+		    _("waiting for the primary to archive its last WAL"));
+	else
+		progress_begin_logged(
+		    "waiting for %s to archive its last WAL", restore->primary);
 	ok = backup_nodes_ask(backup_nodes_find(restore->primary, why),
 		 &restore_last_wal_command, &request, why) != NULL;
 	progress_end();

@@ -34,7 +34,8 @@ struct restore_order {
 	 */
 	const char *directory;
 	bool is_trial, has_time;
-	bool is_plain; /* only the data directory is of interest */
+	bool is_for_rows; /* the trial is read, so it prefers a proven backup */
+	bool is_plain;    /* only the data directory is of interest */
 	/*
 	 * The command has chosen to restore inside the data directory (see
 	 * restore_datadir.h).
@@ -124,6 +125,13 @@ struct restore_request restore_request_of(const struct restore *restore);
 /* Returns false and sets *why if the request is invalid. */
 bool restore_order_of_request(const struct restore_request *request,
     struct restore_order *ret_order, struct why *why);
+
+/*
+ * Finds the catalog and the archive. If gaussha backup is not set up, the
+ * catalog is looked for beside this node's WAL archive.
+ */
+bool restore_source_place(
+    const struct restore *restore, struct backup_place *place, struct why *why);
 
 /*
  * Finds the backup from which restore->order.time can be reached. If there is

@@ -244,6 +244,9 @@ struct proof {
 	struct restore_result result;
 	struct moment deadline;
 	int turn_fd, catalog_fd;
+	restore_reader *reader; /* replaces the check, unless it is NULL */
+	void *context;
+	bool was_read; /* reader() was called */
 };
 
 static struct driver_step
@@ -368,6 +371,11 @@ examine(struct proof *proof, struct why *why)
 		return PROOF_NOT_TRIED;
 	if (!recover(proof, why))
 		return judge_failure(proof);
+	proof->was_read = proof->reader != NULL;
+	if (proof->was_read)
+		return proof->reader(proof->context, &proof->unpacked, why)
+			   ? PROOF_PASSED
+			   : PROOF_NOT_TRIED;
 	result =
 	    restore_verify(&proof->unpacked.restored, proof->deadline, why);
 	if (result == READ_SOUND)
@@ -439,8 +447,9 @@ prove(struct proof *proof, struct why *why)
 	proof->turn_fd = proof->catalog_fd = -1;
 	if (prepare(proof, why)) {
 		outcome = examine_watched(proof, why);
-		keep_log(
-		    &proof->restore.restored, outcome == PROOF_PASSED, why);
+		if (!proof->was_read)
+			keep_log(&proof->restore.restored,
+			    outcome == PROOF_PASSED, why);
 		if (!restore_unpack_discard(&proof->restore, &problem))
 			output_line_format(stdout,
 			    "The trial's directory is left: %s", problem.text);
@@ -470,6 +479,20 @@ restore_proof_run(
 		.timeout_s = ARCHIVE_S,
 		.backup_id = id };
 	return prove(&proof, why);
+}
+
+bool
+restore_proof_read(const struct restore_order *order, restore_reader *reader,
+    void *context, struct why *why)
+{
+	static struct proof proof;
+
+	interrupt_advise(
+	    "the trial's directory and its server may be left; type the same command again, which deletes them");
+	proof.order = *order;
+	proof.reader = reader;
+	proof.context = context;
+	return prove(&proof, why) == PROOF_PASSED;
 }
 
 bool

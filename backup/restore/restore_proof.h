@@ -13,6 +13,7 @@
 
 #include <stdbool.h>
 
+struct restore;
 struct restore_order;
 struct why;
 
@@ -39,5 +40,15 @@ enum proof_outcome restore_proof_run(
  */
 bool restore_proof_trial(
     const struct restore_order *order, bool is_present, struct why *why);
+
+typedef bool restore_reader(
+    void *context, const struct restore *restore, struct why *why);
+
+/*
+ * As a trial, but calls reader() instead of checking the pages, while the
+ * server runs in restore->restored. Returns false if either fails.
+ */
+bool restore_proof_read(const struct restore_order *order,
+    restore_reader *reader, void *context, struct why *why);
 
 #endif

@@ -112,12 +112,8 @@ find_named_place(const struct restore *restore, const char *directory,
 	    place, archive != NULL ? archive : beside.archive, why);
 }
 
-/*
- * Finds the catalog and the archive. If gaussha backup is not set up, the
- * catalog is looked for beside this node's WAL archive.
- */
-static bool
-find_place(
+bool
+restore_source_place(
     const struct restore *restore, struct backup_place *place, struct why *why)
 {
 	const char *archive = find_own_archive(restore);
@@ -253,7 +249,8 @@ choose(const struct restore *restore, const struct backup_catalog *catalog,
 		.last_restore_s = restore->resource.restored_s,
 		.time_s = restore->order.time.tv_sec,
 		.now_s = restore->order.now_s,
-		.prefers_proven = !restore->order.is_trial };
+		.prefers_proven =
+		    !restore->order.is_trial || restore->order.is_for_rows };
 	struct backup_choice choice;
 	bool ok;
 
@@ -317,7 +314,7 @@ restore_source_find(const struct restore *restore,
 	bool ok;
 
 	memset(ret_source, 0, sizeof(*ret_source));
-	if (!find_place(restore, place, why))
+	if (!restore_source_place(restore, place, why))
 		return false;
 	if (strpbrk(place->archive, UNUSABLE) != NULL)
 		return why_fail(why,

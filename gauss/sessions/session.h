@@ -91,6 +91,13 @@ struct session *session_open_database(const struct instance *instance,
     const char *database, struct moment deadline, struct why *why);
 
 /*
+ * Logs in at the unix socket as gsql would. The session has the database's own
+ * settings, so set search_path before any query.
+ */
+struct session *session_open_plain(const struct instance *instance,
+    const char *database, struct moment deadline, struct why *why);
+
+/*
  * Logs in as gsql would, and out again. The first login to a database in
  * MySQL's mode installs dolphin there, which fails with the settings of other
  * sessions.

@@ -257,9 +257,9 @@ session_open_database(const struct instance *instance, const char *database,
 	return session;
 }
 
-void
-session_first_login(const struct instance *instance, const char *database,
-    struct moment deadline)
+struct session *
+session_open_plain(const struct instance *instance, const char *database,
+    struct moment deadline, struct why *why)
 {
 	const struct session_target target = { .key = "host",
 		.host = instance->socket_dir,
@@ -268,10 +268,17 @@ session_first_login(const struct instance *instance, const char *database,
 		.application = "gaussha",
 		.is_plain = true };
 	struct session_refusal refusal;
+
+	return session_open_target(instance, &target, deadline, &refusal, why);
+}
+
+void
+session_first_login(const struct instance *instance, const char *database,
+    struct moment deadline)
+{
 	struct why why;
 
-	session_close(
-	    session_open_target(instance, &target, deadline, &refusal, &why));
+	session_close(session_open_plain(instance, database, deadline, &why));
 }
 
 bool

@@ -16,6 +16,7 @@
 /* Ids of the resource managers. */
 #define RM_XLOG       0
 #define RM_XACT       1
+#define RM_SMGR       2
 #define RM_DATABASE   4
 #define RM_TABLESPACE 5
 /* Without MOT this id is ustore's, whose records begin with a block. */
@@ -28,6 +29,17 @@
 
 /* PostgreSQL's flag of a page that replaces the rest of a torn record. */
 #define PAGE_OVERWRITES 0x0008
+
+/* Values of the info byte, and offsets in openGauss's xl_xact_commit. */
+#define SMGR_CREATE     0x10
+#define COMMIT_COMPACT  0x60
+#define COMMIT_NRELS    24
+#define COMMIT_DATABASE 36
+/* The flags in the header of a block, and the sizes of its parts. */
+#define BLOCK_HAS_IMAGE    0x10
+#define BLOCK_HEADER_BYTES 4
+#define BLOCK_IMAGE_BYTES  4
+#define BLOCK_ID_MASK      0x3F
 
 #define TERM_MASK    0x7FFFFFFF
 #define YEAR_2000_US INT64_C(946684800000000)
@@ -147,6 +159,36 @@ find_data(const struct wal_reader *reader, const struct record_format *format)
 	return field(reader, at, 1) == ID_LONG_DATA ? at + 5 : 0;
 }
 
+/* Decodes what an openGauss record says about files and their database. */
+static void
+decode_files(const struct wal_reader *reader,
+    const struct record_format *format, struct wal_record *record)
+{
+	const size_t header = format->header_bytes;
+	const unsigned info = reader->head[header - INFO_FROM_END] & 0x70;
+	const size_t data = find_data(reader, format);
+	const size_t commit = data + (record->was_prepared ? 8 : 0);
+	const size_t image =
+	    (field(reader, header + 1, 1) & BLOCK_HAS_IMAGE) != 0
+		? BLOCK_IMAGE_BYTES
+		: 0;
+
+	record->creates_file =
+	    reader->head[header - MANAGER_FROM_END] == RM_SMGR &&
+	    info == SMGR_CREATE;
+	if (data == 0 && (field(reader, header, 1) & BLOCK_ID_MASK) == 0)
+		record->database = (uint32_t)field(
+		    reader, header + BLOCK_HEADER_BYTES + image + 4, 4);
+	if (data != 0 && record->was_prepared)
+		record->prepared_xid = field(reader, data, 8);
+	if (data != 0 && record->kind == WAL_COMMIT && info != COMMIT_COMPACT) {
+		record->nremoved =
+		    (uint32_t)field(reader, commit + COMMIT_NRELS, 4);
+		record->database =
+		    (uint32_t)field(reader, commit + COMMIT_DATABASE, 4);
+	}
+}
+
 static struct wal_record
 decode(const struct wal_reader *reader, const struct record_format *format,
     uint64_t end)
@@ -161,6 +203,8 @@ decode(const struct wal_reader *reader, const struct record_format *format,
 
 	if (xid_at > sizeof(uint32_t))
 		record.term = (uint32_t)field(reader, 4, 4) & TERM_MASK;
+	if (format->types == opengauss_types)
+		decode_files(reader, format, &record);
 	if (data == 0 && type->kind == WAL_IRREVOCABLE)
 		record.kind = WAL_OTHER;
 	if (data != 0 && type->kind != WAL_OTHER && type->time_at >= 0) {

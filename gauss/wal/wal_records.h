@@ -35,6 +35,11 @@ struct wal_record {
 	/* Since 1970, for a commit, an abort and a prepare; otherwise 0. */
 	int64_t time_us;
 	bool was_prepared; /* the commit or abort is the second of two phases */
+	/* The next four members are 0 unless the WAL is openGauss's. */
+	uint64_t prepared_xid; /* the transaction that a second phase ends */
+	uint32_t database;     /* its OID, if the record begins with it */
+	uint32_t nremoved;     /* the relations' files that a commit deletes */
+	bool creates_file;     /* of a relation */
 	/*
 	 * The record links to the one before it. Unless its kind is WAL_OTHER,
 	 * its checksum is right too.
@@ -50,7 +55,7 @@ struct wal_reader {
 	/* The state of a record that continues on the next page. */
 	uint32_t left_bytes, head_bytes, crc;
 	bool lacks_head; /* the record begins before the first page */
-	unsigned char head[80];
+	unsigned char head[96];
 };
 
 /* Returns false to end the reading. */

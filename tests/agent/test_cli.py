@@ -445,6 +445,12 @@ class Refusals(unittest.TestCase):
         self.assert_refused(2, "quorum confirm needs --off NODE", "quorum", "confirm")
         self.assert_refused(2, "--abandon takes no time and no directory", "restore", "--abandon", "--to", "now")
         self.assert_refused(2, "restore needs --to TIME, --trial or DIRECTORY", "restore")
+        self.assert_refused(2, "--unpack and --table need --to TIME", "restore", "--table", "a.b.c")
+        self.assert_refused(2, "restore takes --into only with --table", "restore", "--to", "now", "--into", "a")
+        self.assert_refused(2, "--trial, --unpack and --table exclude each other",
+                            "restore", "--to", "now", "--unpack", "--table", "a.b.c")
+        self.assert_refused(2, '--table takes DATABASE.SCHEMA.TABLE, not "a.b"',
+                            "restore", "--to", "now", "--table", "a.b")
         self.assert_refused(2, '"+08" is no absolute path: if it belongs to the time, put the whole '
                             "time in quotes", "restore", "--to", "12:00", "+08")
         self.assert_refused(2, "restore takes --backups only with --to or --trial",

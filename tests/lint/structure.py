@@ -79,6 +79,8 @@ STARTERS = {
 
 # The files whose statements do not run as the database's superuser.
 ORDINARY_SESSIONS = ("keeper/features/history/main.c",)
+# This statement reads a file, into a new table that has no expression yet.
+LOAD_FROM_FILE = "backup/restore/decide_tables.c", '"copy %s from %s encoding \'%s\'"'
 
 # Synonyms of the terms that architecture.md defines.
 RETIRED_WORD = re.compile(r"(?<![a-z])(?:flaw|ailment|hazard|holdup|objection)", re.IGNORECASE)
@@ -184,7 +186,9 @@ def check_queries():
     for source in sources("*.[ch]"):
         code = re.sub(r'"[\s\\]*(?:[A-Z_]+[\s\\]*)?"', "", pathlib.Path(source).read_text(encoding="utf-8"))
         for text in C_TEXTS.findall(code):
-            if source in ORDINARY_SESSIONS or not re.match(r'"\(?(select|with|copy) ', text):
+            if source in ORDINARY_SESSIONS or (source, text) == LOAD_FROM_FILE:
+                continue
+            if not re.match(r'"\(?(select|with|copy) ', text):
                 continue
             for name in re.findall(r'(?<!epoch )(?<!distinct )\b(?:from|join)(?: (?![(])|(?="))([\w.%]*\(?)', text):
                 if not re.match(r"(pg|gs)_|.*\($", name):

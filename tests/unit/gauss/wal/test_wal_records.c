@@ -134,6 +134,22 @@ a_switch_ends_the_file(void)
 	CHECK_EQ(reader.next_page, START + WAL_ARCHIVE_FILE_BYTES);
 }
 
+static void
+files_are_counted_only_in_a_full_commit(void)
+{
+	(void)put(1, 0x00, 255);
+	(void)put(1, 0x30, 255);
+	(void)put(1, 0x60, 255);
+	(void)put(1, 0x20, 255);
+	(void)put(2, 0x10, 255);
+	CHECK_EQ(read_page(), 5);
+	CHECK(IS_EQ(records[0].nremoved, 4) && !records[0].creates_file);
+	CHECK(
+	    IS_EQ(records[1].nremoved, 5) && IS_EQ(records[1].prepared_xid, 1));
+	CHECK(IS_EQ(records[2].nremoved, 0) && IS_EQ(records[3].nremoved, 0));
+	CHECK(records[4].creates_file);
+}
+
 CHECK_CASES_WITH(set_up, tear_down, every_end_of_a_transaction_has_its_time,
-    ustore_is_not_taken_for_mot,
+    files_are_counted_only_in_a_full_commit, ustore_is_not_taken_for_mot,
     a_changed_time_and_a_foreign_record_are_noticed, a_switch_ends_the_file)

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * wal_events.h - finds the commits in the WAL that may have been a mistake:
+ * those that deleted files of relations, and the largest ones. Pure.
+ */
+#ifndef BACKUP_WAL_EVENTS_H
+#define BACKUP_WAL_EVENTS_H
+
+#include <glib.h>
+
+#include "gauss/wal/wal_records.h"
+
+#define WAL_EVENTS_LARGEST 10
+
+struct wal_event {
+	uint64_t xid;
+	int64_t time_us;
+	uint64_t bytes; /* of WAL, without that of subtransactions */
+	uint32_t database, nremoved;
+	bool has_created; /* it has also created files, as TRUNCATE does */
+};
+
+struct wal_events {
+	int64_t from_us, to_us; /* other commits are ignored */
+	GHashTable *open;       /* the transactions that have not ended */
+	/* Of struct wal_event: in the WAL's order, and the largest first. */
+	GArray *removals, *largest;
+};
+
+void wal_events_begin(struct wal_events *ret_events);
+void wal_events_done(struct wal_events *events);
+
+/* A wal_visitor for a struct wal_events. Returns false at a damaged record. */
+bool wal_events_add_record(const struct wal_record *record, void *events);
+
+#endif
