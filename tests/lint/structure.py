@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Checks the rules of the tree that doc/developers/architecture.md states.
-usage: structure.py includes | libraries | forks | starts | state | core
+usage: structure.py includes | libraries | forks | starts | state | core | budgets
                     | words | types | units | queries | layers | purity | boundary | names
 Run it in the checkout.  The last four read the objects in build/."""
 import collections
@@ -28,6 +28,10 @@ MAY_INCLUDE = {
     "agents/fence_gaussha/": f"{BASE} protocol/",
     "cli/": f"{BASE} cpg/ links/ protocol/ quorumd/ backup/",
     "backup/": f"{BASE} cpg/ protocol/ cli/",
+}
+
+# The most lines of C that each folder may have.  Make room for new code by removing a mechanism.
+BUDGETS = {
 }
 
 # The catalogs of protocol/.  Every folder may include their headers, which need only lib/.
@@ -140,6 +144,15 @@ def check_includes():
             folder = "lib/"
         if source not in TABLES and not header.startswith((folder, *CATALOGS, *MAY_INCLUDE[folder].split())):
             yield f"{source}: {folder} may not include {header}"
+
+
+def check_budgets():
+    lines = collections.Counter()
+    for source in sources("*.[ch]"):
+        lines[source.partition("/")[0]] += pathlib.Path(source).read_bytes().count(b"\n")
+    for folder, count in sorted(lines.items()):
+        if count > BUDGETS.get(folder, 0):
+            yield f"{folder}/ has {count:,} lines, and a budget of {BUDGETS.get(folder, 0):,}"
 
 
 def check_libraries():
@@ -372,7 +385,7 @@ CHECKS = {"includes": check_includes, "libraries": check_libraries, "forks": che
           "purity": check_purity, "boundary": check_boundary,
           "names": check_names, "starts": check_starts, "layers": check_layers,
           "state": check_state, "core": check_core, "words": check_words, "types": check_types,
-          "units": check_units, "queries": check_queries}
+          "units": check_units, "queries": check_queries, "budgets": check_budgets}
 
 if __name__ == "__main__":
     if len(sys.argv) != 2 or sys.argv[1] not in CHECKS:

@@ -10,6 +10,7 @@ pytestmark = [pytest.mark.quick, pytest.mark.computes]
 
 RULES = {
     "folders include only what they may": "structure.py includes",
+    "each folder keeps its budget of lines": "structure.py budgets",
     "a foreign library is used in few files": "structure.py libraries",
     "processes are started in lib": "structure.py forks",
     "servers are started with closed ports": "structure.py starts",
