@@ -2,7 +2,7 @@
 /*
  * protocol_page - prints doc/developers/protocol.md. Run it in the checkout.
  *
- * It copies protocol/reference.in. A line "@NAME TEXT" becomes the row of that
+ * It copies protocol/reference.txt. A line "@NAME TEXT" becomes the row of that
  * message or macro. It fails unless each has exactly one such line.
  */
 #include <err.h>
@@ -15,7 +15,7 @@
 #include "protocol/properties.h"
 #include "protocol/requests.h"
 
-#define SOURCE "protocol/reference.in"
+#define SOURCE "protocol/reference.txt"
 
 static struct entry {
 	char name[64];

@@ -60,12 +60,13 @@ LIBRARY_USERS = {
     "openssl/": "lib/sha256.c lib/certificate.c cli/tls/authority.c",
 }
 
-# The only files that may call fork(), each with its reason.
+# The only files that may call fork() or posix_spawnp(), each with its reason.
 FORKERS = {
     "lib/run.c": "runs programs",
     "lib/child.c": "calls a function with a deadline, or detached",
     "lib/worker.c": "starts a child that serves requests",
     "lib/background_task.c": "starts a child whose end the event loop reports",
+    "cli/admin/command_run.c": "runs the user's own command, in the user's environment and without a deadline",
 }
 
 # A command line that can start a server: as an array or as a text.
@@ -167,7 +168,7 @@ def check_forks():
         text = pathlib.Path(source).read_text(encoding="utf-8")
         code = re.sub(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"', "", text, flags=re.DOTALL)
         for call in re.findall(r"\b(v?fork|daemon|popen|system|posix_spawnp?)\(", code):
-            if call != "fork" or source not in FORKERS:
+            if call not in ("fork", "posix_spawnp") or source not in FORKERS:
                 yield f"{source}: calls {call}(); use lib/child.h or lib/run.h"
 
 
