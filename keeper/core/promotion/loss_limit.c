@@ -238,3 +238,10 @@ loss_limit_most_ms(const struct database *database)
 	return loss_watch_most_ms(
 	    node_lease_lease(database->keeper)->times.wait_ms);
 }
+
+void
+loss_limit_on_report(
+    struct database *database, const struct report *report, struct moment now)
+{
+	loss_watch_on_report(&database->loss_watch, report, now);
+}

@@ -112,4 +112,11 @@ uint32_t loss_limit_bytes(const struct database *database, struct moment now);
  */
 int64_t loss_limit_most_ms(const struct database *database);
 
+/*
+ * Passes a report to loss_watch_on_report(). Call it for each report of any
+ * node.
+ */
+void loss_limit_on_report(
+    struct database *database, const struct report *report, struct moment now);
+
 #endif
