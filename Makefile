@@ -17,6 +17,7 @@ LIBEXECDIR ?= $(PREFIX)/libexec
 LOCALEDIR  ?= $(PREFIX)/share/locale
 MANDIR     ?= $(PREFIX)/share/man
 DOCDIR     ?= $(PREFIX)/share/doc/gaussha
+ROLEDIR    ?= $(PREFIX)/share/ansible/roles/gaussha
 COMPDIR    ?= $(PREFIX)/share/bash-completion/completions
 OCFDIR     ?= $(PREFIX)/lib/ocf/resource.d
 UNITDIR    ?= $(PREFIX)/lib/systemd/system
@@ -40,7 +41,7 @@ HARDEN   := -fstack-protector-strong -fPIE \
 SANITIZE := $(if $(SAN),-fsanitize=address$(comma)undefined -fno-sanitize-recover,$(HARDEN))
 # Evaluated once, when the first source is compiled: `make deps` may have to
 # install pkg-config first.
-LIBRARIES = $(eval LIBRARIES := $(shell pkg-config --cflags libqb libpq libxml-2.0 json-c) \
+LIBRARIES = $(eval LIBRARIES := $(shell pkg-config --cflags libqb libpq libxml-2.0 json-c yaml-0.1) \
     $(patsubst -I%,-isystem %,$(shell pkg-config --cflags gio-2.0)))$(LIBRARIES)
 DEFINES  := -D_GNU_SOURCE -DGLIB_VERSION_MIN_REQUIRED=GLIB_VERSION_2_56 \
             -DGLIB_VERSION_MAX_ALLOWED=GLIB_VERSION_2_56 -DGAUSSHA_VERSION='"$(VERSION)"' \
@@ -162,7 +163,7 @@ $(call archives,cli): $(GENERATED)
 # What the command links.  The daemons and the agents stay without GLib, which aborts
 # when memory runs out and starts threads.
 # libxml2 is loaded at need (ocf/xpath.h); this makes the packages depend on it.
-COMMAND_LIBS := -Wl,--push-state,--no-as-needed -lxml2 -Wl,--pop-state -ljson-c -lgio-2.0 -lgobject-2.0 -lglib-2.0
+COMMAND_LIBS := -Wl,--push-state,--no-as-needed -lxml2 -Wl,--pop-state -ljson-c -lyaml -lgio-2.0 -lgobject-2.0 -lglib-2.0
 CATALOG := $(BUILD)/catalogs/zh_CN/LC_MESSAGES/gaussha.mo
 $(BUILD)/gaussha: $(BUILD)/cli/main.o $(call archives,cli backup) $(SHARED) | $(CATALOG)
 	$(LINK) $(COMMAND_LIBS) -ldl -lqb -lcpg -lcorosync_common -lcrypto
@@ -216,6 +217,8 @@ install: all
 	$(call put,644,packaging/systemd/90-gaussha.preset,$(PRESETDIR))
 	$(call put,644,packaging/systemd/gaussha.conf,$(TMPFILESD))
 	$(call put,644,packaging/sysusers.d/gaussha.conf,$(SYSUSERSD))
+	$(call put,644,packaging/ansible/defaults/main.yml,$(ROLEDIR)/defaults)
+	$(call put,644,packaging/ansible/tasks/main.yml,$(ROLEDIR)/tasks)
 	$(call put,644,$(DOCS),$(DOCDIR))
 	$(call put,644,$(FAULTS),$(DOCDIR)/faults)
 	$(call put,644,$(MONITOR),$(DOCDIR)/monitoring)

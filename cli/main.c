@@ -47,6 +47,15 @@ static const struct subcommand subcommands[] = {
 	       "as root on one node, after gaussha prepare on all of them. Without --apply\n"
 	       "it only prints its plan. After a failure, repeat it to continue."),
 	    "gaussha create n1 n2 n3 --vip 10.0.0.100/24 --apply" },
+	{ "apply", "FILE",
+	    ACCEPTS(OPTION_PASSWORD_FILE) | ACCEPTS(OPTION_YES) |
+		ACCEPTS(OPTION_DRY_RUN),
+	    0, N_("make or change the cluster as a file says"), command_apply,
+	    PURPOSE_SET_UP,
+	    N_("Makes the cluster as a file of gaussha export says, also from prepared hosts.\n"
+	       "It prints its plan, asks, and removes no node. Run it as root on one node.\n"
+	       "With --dry-run the exit status is 3 if something differs."),
+	    "gaussha apply cluster.yml" },
 	{ "adopt", "[DATADIR]",
 	    ACCEPTS(OPTION_SINGLE_GATEWAY) | ACCEPTS(OPTION_VIP) |
 		ACCEPTS(OPTION_APPLY) | ACCEPTS(OPTION_UNDO) |
@@ -112,6 +121,12 @@ static const struct subcommand subcommands[] = {
 	    N_("Shows the recent promotions with their cause and duration, and the recent\n"
 	       "fencings."),
 	    "gaussha history" },
+	{ "export", "[DATABASE]", 0, 0,
+	    N_("print the configuration as a file for gaussha apply"),
+	    command_export, PURPOSE_INSPECT,
+	    N_("Prints the nodes, addresses, parameters, settings, client rules and backups\n"
+	       "as YAML, without secrets. Run it as root on any node."),
+	    "gaussha export db" },
 	{ "report", NULL,
 	    ACCEPTS(OPTION_SINCE) | ACCEPTS(OPTION_BEGIN) |
 		ACCEPTS(OPTION_END) | ACCEPTS(OPTION_LOCAL) |

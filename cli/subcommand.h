@@ -69,6 +69,8 @@ int command_accept(const struct arguments *arguments);
 int command_report(const struct arguments *arguments);
 int command_prepare(const struct arguments *arguments);
 int command_create(const struct arguments *arguments);
+int command_export(const struct arguments *arguments);
+int command_apply(const struct arguments *arguments);
 int command_import(const struct arguments *arguments);
 int command_adopt(const struct arguments *arguments);
 int command_metrics(const struct arguments *arguments);

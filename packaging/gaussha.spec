@@ -60,13 +60,14 @@ Source0:        %{name}-%{version}.tar.gz
 BuildRequires:  gcc
 BuildRequires:  make
 BuildRequires:  gettext
-# On RHEL: libqb-devel, libpq-devel, libxml2-devel, json-c-devel, glib2-devel, openssl-devel and
-# corosynclib-devel (in the HighAvailability or CodeReady Builder repository).
+# On RHEL: libqb-devel, libpq-devel, libxml2-devel, json-c-devel, glib2-devel, openssl-devel,
+# libyaml-devel and corosynclib-devel (in the HighAvailability or CodeReady Builder repository).
 # The packages' names differ between systems, but not what they provide.
 BuildRequires:  pkgconfig(libqb)
 BuildRequires:  pkgconfig(libpq)
 BuildRequires:  pkgconfig(libxml-2.0)
 BuildRequires:  pkgconfig(json-c)
+BuildRequires:  pkgconfig(yaml-0.1)
 BuildRequires:  pkgconfig(gio-2.0) >= 2.56
 BuildRequires:  pkgconfig(libcrypto)
 BuildRequires:  pkgconfig(libcpg)
@@ -137,6 +138,7 @@ find %{buildroot} ! -type d -printf '/%%P\n' | sed -e 's|^%{_mandir}/.*|&*|' \
     -e 's|^%{_datadir}/locale/zh_CN/|%%lang(zh_CN) &|' >installed
 echo '%dir %{_prefix}/lib/ocf/resource.d/gaussha' >>installed
 echo '%dir %{_libexecdir}/gaussha' >>installed
+find %{buildroot}%{_datadir}/ansible -type d | sed 's|^%{buildroot}|%%dir |' >>installed
 echo '%dir %{_docdir}/%{name}' >>installed
 echo '%dir %{_unitdir}/corosync.service.d' >>installed
 echo '%dir %{_unitdir}/nftables.service.d' >>installed

@@ -16,6 +16,7 @@
 #define PROPERTY_NAME_CLUSTER      KEEPERS_PREFIX "name"
 #define PROPERTY_PREFIX_ACCEPTED   KEEPERS_PREFIX "accepted-"
 #define PROPERTY_PREFIX_BACKUP     KEEPERS_PREFIX "backup-"
+#define PROPERTY_PREFIX_SET        "gaussha_set-"
 #define PROPERTY_PREFIX_UNFINISHED "gaussha_unfinished-"
 
 /* Node attributes. */

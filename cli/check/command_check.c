@@ -10,6 +10,7 @@
 #include "cli/check/check_timeouts.h"
 #include "cli/check/disks.h"
 #include "cli/check/findings.h"
+#include "cli/config/set_record.h"
 #include "cli/driver.h"
 #include "cli/remote/remote.h"
 #include "cli/remote/unfinished.h"
@@ -114,6 +115,7 @@ check_this_node(struct check_facts *facts, struct findings_display *display,
 	decide_check(facts, findings);
 	disks_check(findings);
 	unfinished_check(findings);
+	set_record_check(&facts->cluster.cib, findings);
 	upgrade_check(&facts->cluster.cib, findings);
 	findings_print_passed(display, findings);
 }

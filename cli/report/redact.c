@@ -151,6 +151,19 @@ find_secret_keyword(const char *text, size_t n)
 	return text + end;
 }
 
+bool
+redact_is_secret(const char *name, const char *value)
+{
+	g_autofree char *line = g_strconcat(name, "=", value, NULL);
+
+	if (value[0] == '\0' || conf_value_is_on(value) ||
+	    conf_value_is_off(value))
+		return false;
+	return find_secret_keyword(line, strlen(line)) != NULL ||
+	       (strchr(name, '.') != NULL &&
+		   !g_str_has_prefix(name, "dolphin."));
+}
+
 #define SECRET_MIN 4
 /* A secret of this length does not occur inside another word by chance. */
 #define SECRET_LONG 8

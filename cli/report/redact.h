@@ -55,6 +55,9 @@ void redact_learn(struct redact_known *known, const char *secret);
 void redact_learn_setting(
     struct redact_known *known, const char *name, const char *value);
 
+/* Returns true if this value of a setting or parameter may contain a secret. */
+bool redact_is_secret(const char *name, const char *value);
+
 /* Returns a NUL-terminated copy without secrets, which the caller frees.
  * The text may contain NULs. */
 char *redact_text(struct redact_known *known, enum redact_format format,

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "cli/arguments.h"
+#include "cli/config/set_record.h"
 #include "cli/settings/rollout.h"
 #include "cli/settings/settings_show.h"
 #include "cli/subcommand.h"
@@ -21,10 +22,17 @@ static int
 roll_out(const char *name, const struct arguments *arguments)
 {
 	struct driver_command command = rollout_driver;
+	struct why why;
+	int status;
 
 	command.name = name;
 	rollout.database = arguments->database;
-	return driver_run(&command, &rollout, arguments, arguments->apply);
+	status = driver_run(&command, &rollout, arguments, arguments->apply);
+	if (status == 0 && arguments->apply &&
+	    rollout.change.kind == CHANGE_SET &&
+	    !set_record_store(rollout.nodes.database, &rollout.change, &why))
+		return output_failure(&why);
+	return status;
 }
 
 static void

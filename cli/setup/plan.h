@@ -49,6 +49,8 @@ struct plan_step {
 	bool needs_rules;
 	/* The step starts the server, through server_start_closed(). */
 	bool starts_server;
+	/* The command has its own time limits, and its output is shown. */
+	bool is_long;
 	/* The text after "waiting for" while the command runs; NULL for the
 	 * command's name. */
 	const char *awaited;

@@ -88,6 +88,7 @@ plan_find_pcs_cause(const char *output, char *ret_causes, size_t size)
  * about a minute.
  */
 #define STEP_MS  300000
+#define LONG_MS  (INT64_C(7) * 86400 * 1000)
 #define RULES_MS 60000
 
 /* Prints the output of a failed step.  For pcs it also replaces *why, which has
@@ -151,6 +152,14 @@ begin_wait(const struct plan_step *step)
 		    step->args[1], step->args[2]);
 }
 
+static void
+show_line(void *context, const char *line)
+{
+	(void)context;
+	output_line_format(stdout, "#   %.*s", (int)strlen(line), line);
+	(void)fflush(stdout);
+}
+
 static bool
 run_step(const struct plan *plan, const struct plan_step *step, struct why *why)
 {
@@ -178,14 +187,19 @@ run_step(const struct plan *plan, const struct plan_step *step, struct why *why)
 	/* An earlier step may have read the same file. */
 	if (step->input != NULL)
 		(void)lseek(step->input_fd, 0, SEEK_SET);
-	tool.deadline = moment_after(moment_now(), STEP_MS);
+	tool.deadline =
+	    moment_after(moment_now(), step->is_long ? LONG_MS : STEP_MS);
+	tool.keeps_end = step->is_long;
+	tool.on_line = step->is_long ? show_line : NULL;
 	tool.ends_descendants = true;
-	begin_wait(step);
+	if (!step->is_long)
+		begin_wait(step);
 	done = step->starts_server
 		   ? server_start_closed(&ports, &tool, NULL, why)
 		   : run(&tool, why);
-	progress_end();
-	if (!done)
+	if (!step->is_long)
+		progress_end();
+	if (!done && !step->is_long)
 		explain_failure(step, &tool, why);
 	tool.argv = NULL;
 	return done && await_database(plan->database, step->await, why);

@@ -44,6 +44,7 @@ LIBRARY_USERS = {
     "libpq-fe.h": "gauss/sessions/libpq.h",
     "libxml/": "ocf/metadata.c ocf/xpath.c ",
     "json-c/": "cli/cluster/json_table.c cli/setup/pcsd.c",
+    "yaml.h": "cli/config/config_parse.c",
     "qb/qblog.h": "lib/log.c",
     "corosync/cpg.h": "cpg/group.c",
     "corosync/votequorum.h": "cpg/votes.c quorumd/device.c",

@@ -32,13 +32,13 @@ BASE = {"gcc 11": ["Recommends: postgresql"], "make 4": [], "gettext 0.21": [],
         "systemd-rpm-macros 252": ["Provides: /usr/lib/rpm/macros.d/macros.systemd"],
         "libpq-devel 13": provides("libpq"), "libxml2-devel 2": provides("libxml-2.0"),
         "json-c-devel 0.14": provides("json-c"), "openssl-devel 3": provides("libcrypto"),
-        "glib2-devel 2.68": provides("gio-2.0")}
+        "glib2-devel 2.68": provides("gio-2.0"), "libyaml-devel 0.2": provides("yaml-0.1")}
 CLUSTER = {"corosync 3.1": [], "pacemaker 2.1": [], "pcs 0.11": [], "corosynclib-devel 3.1":
            provides("libcpg", "libquorum", "libvotequorum", "libcmap", "libcfg")}
 BUILDER = {"libqb-devel 2": provides("libqb")}
 FOR_BUILDING = {"gcc", "make", "gettext", "rpm-build", "systemd-rpm-macros", "libpq-devel",
                 "libxml2-devel", "json-c-devel", "openssl-devel", "corosynclib-devel", "libqb-devel",
-                "glib2-devel"}
+                "glib2-devel", "libyaml-devel"}
 
 
 class Case(unittest.TestCase):

@@ -395,6 +395,7 @@ class Sources(unittest.TestCase):
         for name in linked:
             module, package = {"xml2": ("libxml-2.0", "libxml2-dev"),
                                "json-c": ("json-c", "libjson-c-dev"),
+                               "yaml": ("yaml-0.1", "libyaml-dev"),
                                **dict.fromkeys(("gio-2.0", "gobject-2.0", "glib-2.0"),
                                                ("gio-2.0", "libglib2.0-dev")),
                                "crypto": ("libcrypto", "libssl-dev"),

@@ -9,7 +9,7 @@ import subprocess
 PACKAGES = """
 linux-image-amd64 tiny-initramfs busybox-static kmod udev systemd systemd-sysv dbus libpam-systemd polkitd
 network-manager firewalld nftables iproute2 iputils-ping chrony procps psmisc bzip2 python3
-corosync pacemaker pacemaker-cli-utils pcs resource-agents libpq5 libjson-c5 libglib2.0-0 postgresql-15
+corosync pacemaker pacemaker-cli-utils pcs resource-agents libpq5 libjson-c5 libyaml-0-2 libglib2.0-0 postgresql-15
 selinux-utils policycoreutils nfs-common nfs-kernel-server
 """.split()
 UNUSED = ("/usr/share/man/*", "/usr/share/locale/*", "/usr/share/doc/*", "/usr/lib/postgresql/15/lib/bitcode/*",

@@ -335,6 +335,27 @@ find_unlike(const struct database *database, struct moment now,
 		    differences.text);
 }
 
+/* A failover to such a node would admit other clients. */
+static void
+find_other_rules(const struct database *database, struct moment now,
+    struct findings *findings)
+{
+	const struct report *primary = peers_primary(&database->peers, now);
+
+	if (primary == NULL || primary->survey.fingerprint.hba == 0)
+		return;
+	PEERS_EACH_REPORTING (report, &database->peers, now)
+		if (report->running && report->survey.fingerprint.hba != 0 &&
+		    report->survey.fingerprint.hba !=
+			primary->survey.fingerprint.hba)
+			findings_set_remedy(
+			    findings_raise_on(findings, FINDING_RULES_DIFFER,
+				report->name,
+				"%s has other client rules than the primary %s",
+				report->name, primary->name),
+			    "gaussha hba list   # shows the difference, and the command that removes it");
+}
+
 static void
 find_old_statement(const struct database *database, struct moment now,
     struct findings *findings)
@@ -476,6 +497,7 @@ static void (*const finders[])(const struct database *database,
 	find_strangers,
 	find_on_nodes,
 	find_unlike,
+	find_other_rules,
 	find_wal,
 	backup_findings_add,
 	outlook_add_findings,

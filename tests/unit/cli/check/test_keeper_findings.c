@@ -198,7 +198,28 @@ weak_tls_reaches_check_and_the_alerts(void)
 	    finds(FINDING_CERTIFICATE_INVALID, SEVERITY_FAULT, "has expired"));
 }
 
-CHECK_CASES_WITH(set_up, tear_down, weak_tls_reaches_check_and_the_alerts,
+static void
+other_client_rules_reach_check_and_the_alerts(void)
+{
+	struct report standby = primary;
+
+	standby.node = 2;
+	standby.role = ROLE_STANDBY;
+	strcpy(standby.name, "n2");
+	standby.survey.fingerprint.hba = primary.survey.fingerprint.hba = 7;
+	CHECK(peers_post(&database->peers, &standby, now));
+	run_check(sizeof(text));
+	CHECK_LACKS(text, "rules_differ");
+	primary.survey.fingerprint.hba = 8;
+	run_check(sizeof(text));
+	CHECK(finds(FINDING_RULES_DIFFER, SEVERITY_WARNING, "n2 has other"));
+	CHECK_HAS(
+	    print_view(true), "id=\"rules_differ\",severity=\"warning\"} 1");
+}
+
+CHECK_CASES_WITH(set_up, tear_down,
+    other_client_rules_reach_check_and_the_alerts,
+    weak_tls_reaches_check_and_the_alerts,
     an_accepted_warning_leaves_the_table_and_the_alert,
     a_failing_archive_is_a_fault, a_status_that_overflows_keeps_the_faults,
     a_pair_on_one_node_says_that_commits_are_on_one_disk)

@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * command_apply.c - gaussha export and gaussha apply.
+ */
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/arguments.h"
+#include "cli/config/decide_apply.h"
+#include "cli/driver.h"
+#include "cli/setup/password.h"
+#include "cli/setup/plan_apply.h"
+#include "cli/setup/plan_print.h"
+#include "cli/subcommand.h"
+#include "cli/terminal/output.h"
+
+/* The exit status of --dry-run if the cluster differs from the file. */
+#define STATUS_DIFFERS 3
+/* A second plan corrects what gaussha create and add have chosen themselves. */
+#define PLANS_MAX 2
+
+int
+command_export(const struct arguments *arguments)
+{
+	static struct config_state state;
+	g_autofree char *text = NULL;
+	struct why why;
+
+	if (!driver_require_root(
+		_("this command reads the files of all nodes: run it as root"),
+		&why) ||
+	    !config_state_observe(arguments->operand, &state, &why))
+		return output_failure(&why);
+	why_set(&why,
+	    "there is no such database, or gaussha create has not finished: see gaussha status");
+	if (!state.has_database)
+		return output_failure(&why);
+	text = config_format(&state.config);
+	fputs(text, stdout);
+	return 0;
+}
+
+struct application {
+	const struct arguments *arguments;
+	struct config_file wanted;
+	struct config_state state;
+	struct plan plan;
+	unsigned nplans;
+	char password[PASSWORD_MAX]; /* "" until it is read */
+};
+
+static bool
+read_file(const char *path, struct config_file *ret_config, struct why *why)
+{
+	static char bytes[CONFIG_FILE_KB * 1024 + 1];
+	FILE *file = fopen(path, "re");
+	size_t n = file != NULL ? fread(bytes, 1, sizeof(bytes), file) : 0;
+	bool ok = file != NULL && ferror(file) == 0
+		      ? config_parse(bytes, n, ret_config, why)
+		      : why_fail(why, "%s", strerror(errno));
+
+	if (file != NULL)
+		fclose(file);
+	if (!ok)
+		why_prefix(why, "%.200s", path);
+	return ok;
+}
+
+static bool
+observe(void *state, struct why *why)
+{
+	struct application *it = state;
+
+	it->nplans++;
+	return config_state_observe(
+		   config_value(&it->wanted, CONFIG_TOP, "database", ""),
+		   &it->state, why) &&
+	       decide_apply(&it->wanted, &it->state, &it->plan, why) &&
+	       plan_check(&it->plan, why);
+}
+
+static struct driver_step
+decide(const void *state, const struct driver_attempt *attempt, struct why *why)
+{
+	const struct application *it = state;
+	const unsigned ndone =
+	    attempt->last.keeps_facts ? attempt->last.target : 0;
+	struct driver_step step = plan_act(it->nplans, ndone + 1);
+
+	if (it->plan.nsteps == 0) {
+		why_set(why, "The cluster is as the file says.");
+		return (struct driver_step){ .verdict = DRIVER_DONE };
+	}
+	if (it->nplans > PLANS_MAX) {
+		why_set(why,
+		    "the cluster still differs from the file: --dry-run shows how");
+		return (struct driver_step){ .verdict = DRIVER_REFUSE };
+	}
+	step.asks = ndone == 0;
+	step.keeps_facts = ndone + 1 < it->plan.nsteps;
+	return step;
+}
+
+static bool
+describe(void *state, const struct driver_attempt *attempt,
+    const struct driver_step *step, struct driver_question *question,
+    struct why *why)
+{
+	struct application *it = state;
+
+	(void)step;
+	plan_print_steps(&it->plan, 0, it->plan.nsteps, stdout);
+	(void)fflush(stdout);
+	it->plan.is_printed = true;
+	plan_ask(question);
+	summary_add(&question->summary, "Action",
+	    "run the commands above, which do not ask again");
+	return !attempt->applies || !password_is_needed(&it->plan) ||
+	       it->password[0] != '\0' ||
+	       password_read(it->arguments->password_file, PASSWORD_EXISTING,
+		   it->password, why);
+}
+
+static bool
+act(void *state, const struct driver_step *step, struct why *why)
+{
+	struct application *it = state;
+	const unsigned i = step->target - 1;
+
+	return (!it->plan.steps[i].takes_password ||
+		   password_supply(&it->plan, "", it->password, why)) &&
+	       plan_apply_step(&it->plan, i, why);
+}
+
+int
+command_apply(const struct arguments *arguments)
+{
+	static const struct driver_command command = { .name = "apply",
+		.needs_root =
+		    N_("this command changes all nodes: run it as root"),
+		.unfinished = N_("the file is only partly applied"),
+		.observe = observe,
+		.decide = decide,
+		.describe = describe,
+		.act = act };
+	static struct application it;
+	struct why why;
+	int status;
+
+	it.arguments = arguments;
+	if (!read_file(arguments->operand, &it.wanted, &why))
+		return output_failure(&why);
+	status = driver_run(&command, &it, arguments, true);
+	return status == 0 && arguments->dry_run && it.plan.nsteps > 0
+		   ? STATUS_DIFFERS
+		   : status;
+}
