@@ -16,9 +16,10 @@
 #include "cli/tool.h"
 #include "lib/run.h"
 
-#define NEAR_BYTES (16 * 1024 * 1024) /* the lag of a new synchronous standby  \
-				       */
-#define REFUSAL_MS 5000               /* a busy node may miss a report */
+#define NEAR_BYTES                                                             \
+	(16 * 1024 * 1024) /* the lag of a new synchronous standby             \
+			    */
+#define REFUSAL_MS 5000    /* a busy node may miss a report */
 #define RETRY_MS   2000
 #define STORED_CIB "/var/lib/pacemaker/cib/cib.xml"
 

@@ -61,7 +61,7 @@ struct json_table {
  */
 /* clang-format off */
 #define JSON_KIND_OF(tag, member)                                              \
-	_Generic(((struct tag *)0)->member,                                    \
+	_Generic((struct tag){ 0 }.member,                                     \
 	    bool: JSON_ROW_FLAG,                                               \
 	    int64_t: JSON_ROW_NUMBER,                                          \
 	    const char *: JSON_ROW_TEXT)

@@ -98,7 +98,7 @@ static void
 restore_votes(void)
 {
 	static struct settings corosync;
-	struct why why;
+	struct why why = { "" };
 
 	if (settings_read(&corosync) && settings_nodes(&corosync) > 1)
 		(void)corosync_change_here(edit_votes,

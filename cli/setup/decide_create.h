@@ -15,7 +15,7 @@ struct create_options {
 	struct resource_options resources;
 	const char *gateway; /* "": the gateway of the default route */
 	bool single_gateway;
-	unsigned port; /* 0 without --port */
+	unsigned port;    /* 0 without --port */
 	const char *name; /* of the cluster; NULL if none is given */
 };
 

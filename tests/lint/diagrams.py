@@ -14,7 +14,7 @@ PAGES = [pathlib.Path(f"doc/developers/{name}.md") for name in ("failover", "rep
 def draw(source):
     """Returns a Mermaid diagram, in the words with which the steps are logged."""
     text = pathlib.Path(source).read_text(encoding="utf-8")
-    logged = dict(re.findall(r'case (\w+):\s+return "(.*)";', text))
+    logged = dict(re.findall(r'(\w+)(?::\s+return|\] =)\s+"(.*)"[;,]', text))
     events = collections.defaultdict(list)
     for step, event, following in re.findall(r"\{ (\w+),\s+(\w+),\s+(\w+),", text):
         events[step, following].append(logged[event])

@@ -61,6 +61,8 @@ class TestAnalysers:
     def test_cppcheck_finds_nothing(self):
         succeeds("cppcheck", "--quiet", "--error-exitcode=1", "--inline-suppr", "-I.", "-j2",
                  "--enable=warning,performance,portability", "--std=c11",
+                 "-DG_DEFINE_AUTOPTR_CLEANUP_FUNC(type,function)=",
+                 "-DG_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(type,function)=",
                  "--suppress=missingIncludeSystem", *sources(*PRODUCT))
 
     @pytest.mark.parametrize("part", range(TIDY_PARTS))
