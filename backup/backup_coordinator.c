@@ -129,7 +129,7 @@ static bool
 await_jobs(struct coordinator *coordinator)
 {
 	GArray *children = coordinator->children;
-	g_autofree struct pollfd *fds = g_new0(struct pollfd, children->len);
+	struct pollfd *fds = g_newa(struct pollfd, children->len);
 	bool has_worked = false;
 
 	if (children->len == 0)

@@ -199,11 +199,10 @@ restart_if_due(struct agent_observer *observer, const struct call *call,
 	bool would_start = facts->start_defect.text[0] == '\0';
 	struct why source;
 
-	if (would_start && decide_monitor_must_change_role(facts))
-		restart_standby(observer, call, facts, health, why);
-	else if (!call->probe && would_start &&
-		 decide_monitor_must_be_restarted(facts) &&
-		 keeper_claim_task(observer, call->deadline, &source))
+	if (would_start &&
+	    (decide_monitor_must_change_role(facts) ||
+		(!call->probe && decide_monitor_must_be_restarted(facts) &&
+		    keeper_claim_task(observer, call->deadline, &source))))
 		restart_standby(observer, call, facts, health, why);
 }
 

@@ -6,6 +6,8 @@
 #ifndef AGENTS_VIP_DECIDE_ADDRESS_H
 #define AGENTS_VIP_DECIDE_ADDRESS_H
 
+#include <stdbool.h>
+
 #include "ocf/status.h"
 
 struct vip_facts;

@@ -38,7 +38,7 @@ split(const void *body, size_t size, void *ret_head, size_t nhead,
 	for (const struct rtattr *one =
 		 (const void *)((const char *)body + NLMSG_ALIGN(nhead));
 	     RTA_OK(one, left); one = RTA_NEXT(one, left))
-		if (one->rta_type < sizeof(ret_attributes->of) / sizeof(one))
+		if (one->rta_type < sizeof(ret_attributes->of) / sizeof(void *))
 			ret_attributes->of[one->rta_type] = one;
 	return true;
 }

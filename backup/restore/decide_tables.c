@@ -131,7 +131,7 @@ is_taken(const GPtrArray *taken, const char *schema, const char *name)
 	g_autofree char *quoted = decide_table_quoted(schema, name);
 
 	for (unsigned i = 0; i < taken->len; i++)
-		if (strcmp(taken->pdata[i], quoted) == 0)
+		if (g_strcmp0(taken->pdata[i], quoted) == 0)
 			return true;
 	return false;
 }

@@ -115,7 +115,7 @@ class Nodes(InterruptedCase, unittest.TestCase):
 
     def test_bad_input_changes_nothing(self):
         self.assert_refused("only one node would be left", "remove", "n2")
-        self.assert_refused("n10 is not a node", "remove", "n10")
+        self.assertIn("n10 is not a node", self.gaussha("remove", "n10", *APPLY))
         self.assert_refused("is the address of vip", "add", f"n4={VIP}")
         self.assert_refused("with another address", "add", f"N2={address('n4')}")
         self.assertIn("already a node", self.gaussha("add", "n2", *APPLY))

@@ -17,10 +17,10 @@ struct inner {
 };
 
 struct sample {
+	int64_t number;
 	struct {
 		bool number;
 	} has;
-	int64_t number;
 	const char *text;
 	bool flag;
 	struct inner inner;
