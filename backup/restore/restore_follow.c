@@ -234,12 +234,11 @@ try_order(void *context, struct why *why)
 	if (!selection_open(restore->resource.name, &selection, why))
 		return step;
 	node = status_lookup_node(selection.database, order->node);
-	if (node != NULL && (node->building || node->receiving))
-		step.verdict = DRIVER_DONE;
-	else if (keeper_order_task(selection.name,
-		     (struct request_task_order){
-			 REQUEST_TASK_REBUILD, order->node, "" },
-		     why))
+	if ((node != NULL && (node->building || node->receiving)) ||
+	    keeper_order_task(selection.name,
+		(struct request_task_order){
+		    REQUEST_TASK_REBUILD, order->node, "" },
+		why))
 		step.verdict = DRIVER_DONE;
 	selection_close(&selection);
 	return step;

@@ -299,6 +299,8 @@ restore_nodes_survey(
 		if (survey != NULL)
 			member->survey = *survey;
 	}
+	if (plan->n == 0)
+		return false;
 	*why = nodes[0]->why;
 	return plan->members[0].has_replied;
 }

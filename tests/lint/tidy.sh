@@ -18,6 +18,10 @@ checks=$checks,-clang-analyzer-security.insecureAPI.DeprecatedOrUnsafeBufferHand
 checks=$checks,-clang-analyzer-security.insecureAPI.strcpy
 
 flags=$(pkg-config --cflags libqb libpq libxml-2.0 gio-2.0 | sed "s,-I,-isystem ,g")
+# The analyser does not see that g_autofree frees, so GLib's allocators get other names.
+for name in g_malloc g_malloc0 g_malloc_n g_malloc0_n g_realloc g_realloc_n g_try_malloc g_memdup g_free; do
+	flags="$flags -D$name=unknown_$name"
+done
 printf '%s\n' "$@" |
 xargs -P 2 -n 1 sh -c '
 	checks=$1 flags=$2
