@@ -131,7 +131,7 @@ is_taken(const GPtrArray *taken, const char *schema, const char *name)
 	g_autofree char *quoted = decide_table_quoted(schema, name);
 
 	for (unsigned i = 0; i < taken->len; i++)
-		if (g_strcmp0(taken->pdata[i], quoted) == 0)
+		if (strcmp(taken->pdata[i], quoted) == 0)
 			return true;
 	return false;
 }
@@ -140,6 +140,7 @@ is_taken(const GPtrArray *taken, const char *schema, const char *name)
 static char *
 choose_name(const struct table_move *move, const char *former, GPtrArray *taken)
 {
+	/* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker) */
 	const size_t n = strlen(move->from.name);
 	g_autofree char *wanted =
 	    strncmp(former, move->from.name, n) == 0

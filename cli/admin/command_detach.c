@@ -24,9 +24,9 @@
 #define STORED_CIB "/var/lib/pacemaker/cib/cib.xml"
 
 #define EACH_RUNNING(resource, cib)                                            \
-	for (const struct cib_database *resource = (cib).databases;            \
-	     resource < (cib).databases + (cib).ndatabases; resource++)        \
-		if (!resource->is_disabled && !resource->is_released)
+	for (const struct cib_database *(resource) = (cib).databases;          \
+	     (resource) < (cib).databases + (cib).ndatabases; (resource)++)    \
+		if (!(resource)->is_disabled && !(resource)->is_released)
 
 /* Returns NULL while the database has no primary, or changes it or its rule.
  * An earlier rule may name the only copy of a commit. */

@@ -105,7 +105,7 @@ static const char *const patterns[] = {
 	/* The value of a setting such as archive_command may follow.  A shell
 	 * command can contain a secret in any form. */
 	"(?i:_command(?=[ \\t]*+(\\z|[='\"\\\\\\x00]|to )))",
-	CHANGE "(?=[[:xdigit:]]{8})",
+	(CHANGE "(?=[[:xdigit:]]{8})"),
 	/* "://user:password@host" */
 	"://(?=[^ :]{0,1020}+:[^ @]{0,1020}+@)",
 	/* openGauss's tools take a password after -W. */

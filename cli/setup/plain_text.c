@@ -28,9 +28,11 @@ plain_text_of(const char *bytes, size_t nbytes, char *ret_text, size_t size,
 	g_autofree char *converted = NULL;
 	size_t at = 0, n = 0;
 
-	if (encoding != NULL)
-		bytes = converted = g_convert(bytes, (gssize)nbytes, "UTF-8",
-		    encoding, NULL, &nbytes, NULL);
+	if (encoding != NULL) {
+		converted = g_convert(bytes, (gssize)nbytes, "UTF-8", encoding,
+		    NULL, &nbytes, NULL);
+		bytes = converted;
+	}
 	if (bytes == NULL || memchr(bytes, '\0', nbytes) != NULL)
 		return why_fail(why, "it is not a text file");
 	if (nbytes >= BYTE_ORDER_MARK_BYTES && byte_order_mark_begins(bytes))
