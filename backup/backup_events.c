@@ -234,7 +234,7 @@ print_events(const struct event_search *search, const GArray *events)
 		if (i % TABLE_ROWS_MAX == 0)
 			table_begin(&table, heads, G_N_ELEMENTS(heads));
 		describe(search, event, &texts);
-		table_add(&table, "", texts.kind, texts.database, NULL);
+		table_add(&table, "", texts.kind, texts.database, (char *)NULL);
 		table_set(&table, 0, "'%s'", texts.before);
 		table_set(&table, 3, "%" PRIu32, event->nremoved);
 		table_set(

@@ -36,6 +36,7 @@ split_line(struct tool_line *line, const char *text, const char *const *values)
 	for (; *text != '\0'; n++) {
 		int length = (int)strcspn(text, "% ");
 
+		/* NOLINTNEXTLINE(clang-analyzer-core.CallAndMessage) */
 		snprintf(line->words[n], OPTION_MAX, "%.*s%s", length, text,
 		    text[length] == '%' ? *values++ : "");
 		line->argv[n] = line->words[n];

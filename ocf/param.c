@@ -82,6 +82,7 @@ parse_by_type(
 {
 	uint64_t number;
 
+	*ret_value = (union param_value){ 0 };
 	switch (row->type) {
 	case PARAM_TEXT:
 		ret_value->text = text;

@@ -314,13 +314,14 @@ restore_verify_blame(const struct restore *restore,
 	struct why why;
 
 	restore_result_read_log(&restore->restored, &log);
-	if (failure != NULL && log.cause == LOG_DAMAGED_PAGE)
-		/* A stored reason is English. */
-		why = language_is_chinese()
-			  ? (struct why){ "its replay has met a damaged page" }
-			  : *failure;
-	else if (!restore_verify_read_note(&restore->restored, &why))
+	if (failure != NULL && log.cause == LOG_DAMAGED_PAGE) {
+		why = *failure;
+		if (language_is_chinese()) /* a stored reason is English */
+			why =
+			    (struct why){ "its replay has met a damaged page" };
+	} else if (!restore_verify_read_note(&restore->restored, &why)) {
 		return;
+	}
 	snprintf(proof.node, sizeof(proof.node), "%.63s", restore->node);
 	backup_text_append(proof.failure, why.text);
 	if (source->backup.id[0] != '\0' &&

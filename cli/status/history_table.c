@@ -43,7 +43,7 @@ print_promotions(const struct history_promotion *promotion, FILE *out)
 
 		table_add(&table, format_when(promotion->when),
 		    promotion->from[0] == '\0' ? "-" : promotion->from,
-		    promotion->to, NULL);
+		    promotion->to, (char *)NULL);
 		table_set(&table, TERM, "%" PRId64, promotion->term);
 		table_set(&table, LSN, "%s", promotion->lsn);
 		table_set(&table, TOOK, "%" PRId64 ".%03" PRId64 " s",
@@ -68,7 +68,7 @@ print_fallbacks(const struct history_fallback *fallback, FILE *out)
 	table_begin(&table, heads, G_N_ELEMENTS(heads));
 	for (; fallback != NULL; fallback = fallback->next)
 		table_add(&table, format_when(fallback->when), fallback->node,
-		    fallback->settings, NULL);
+		    fallback->settings, (char *)NULL);
 	table_print(&table, out);
 }
 
@@ -103,7 +103,7 @@ print_fencings(const struct history_fencing *fencing, FILE *out)
 		g_autofree char *proof = format_proof(fencing->proof);
 
 		table_add(&table, format_when(fencing->when), fencing->target,
-		    fencing->by, fencing->device, proof, NULL);
+		    fencing->by, fencing->device, proof, (char *)NULL);
 	}
 	table_print(&table, out);
 }

@@ -353,10 +353,9 @@ answer_to(uid_t uid, const struct request *request, struct answer *answer,
 
 	(void)uid;
 	if (small_file_read(directory, "status", text, ANSWER_TEXT_MAX) >= 0) {
-		/* As a keeper of 0.7.0, so that the status names the target. */
-		answer->kind = request->kind == REQUEST_SWITCHOVER_TRIAL
-				   ? ANSWER_REFUSED
-				   : ANSWER_DONE;
+		answer->kind = ANSWER_DONE;
+		if (request->kind == REQUEST_SWITCHOVER_TRIAL)
+			strcpy(answer->around.primary, "n2");
 		if (request->kind == REQUEST_HISTORY ||
 		    (request->kind == REQUEST_STATUS && !request->only_surveys))
 			answer->ntext = (uint32_t)strlen(text);

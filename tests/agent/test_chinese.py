@@ -151,7 +151,7 @@ def test_check_translates_the_forecast_and_the_stopped_nodes(keeper):
     change_status(keeper, findings=[finding("failover_unsafe", sentence)])
     screen = screen_of("check", "--local")
     assert "再发生一次故障就可能中断业务：db；原文：“nobody could take over”" in screen
-    assert "db 在 n1、n2 上未运行" in screen
+    assert "db 在 n1, db 在 n2 上未运行" in screen
 
 
 def test_the_fencings_are_chinese_or_quoted(keeper):

@@ -388,7 +388,7 @@ class Sources(unittest.TestCase):
     def test_both_ask_for_every_library_that_is_linked(self):
         """What builds here also builds where nothing else is installed."""
         makefiles = read(f"{CHECKOUT}/Makefile") + read(f"{CHECKOUT}/tests/tests.mk")
-        linked = set(re.findall(r" -l([a-z0-9_-]+)", makefiles)) - {"dl"}
+        linked = set(re.findall(r" -l([a-z0-9_-]+(?:\.\d+)?)", makefiles)) - {"dl"}
         spec = read(f"{CHECKOUT}/packaging/gaussha.spec")
         control = read(f"{CHECKOUT}/packaging/debian/control")
         self.assertIn("cfg", linked)
