@@ -2,6 +2,7 @@
 /* Interrupts the whole of gaussha set and gaussha hba.  Only Pacemaker's queue
  * and the nodes are simulated: each has one line of a file. */
 #include "cli/arguments.h"
+#include "cli/config/set_record.h"
 #include "cli/follow.h"
 #include "cli/settings/change_queue.h"
 #include "cli/settings/settings_nodes.h"
@@ -130,6 +131,16 @@ change_queue_commit(struct change_batch *batch, struct why *why)
 		    "%.95s", batch_texts[i]);
 	}
 	return batch->ok;
+}
+
+/* Only settings are recorded, and no rules. */
+bool
+set_record_store(
+    const char *database, const struct change *change, struct why *why)
+{
+	(void)database, (void)why;
+	CHECK_STR(change->items[0].name, "work_mem");
+	return true;
 }
 
 void
