@@ -136,10 +136,10 @@ change_queue_commit(struct change_batch *batch, struct why *why)
 /* Only settings are recorded, and no rules. */
 bool
 set_record_store(
-    const char *database, const struct change *change, struct why *why)
+    const char *database, const struct change *made, struct why *why)
 {
 	(void)database, (void)why;
-	CHECK_STR(change->items[0].name, "work_mem");
+	CHECK_STR(made->items[0].name, "work_mem");
 	return true;
 }
 
