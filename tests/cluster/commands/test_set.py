@@ -67,7 +67,8 @@ class Set(Commands):
             primary_sends.stdout.readline()
             self.change("set", "archive_command=true 17MB")
             self.assertEqual(primary_sends.wait(), 0)
-        self.wait_value("archive_command", "true 17MB")
+        self.assertEqual(self.everywhere(f"grep -c '^archive_command.*17MB' {CONF}"), ["1\n"] * 3)
+        self.change("set", "--default", "archive_command")
 
     @pytest.mark.rotating
     def test_all_nodes_change_and_nothing_restarts(self):
