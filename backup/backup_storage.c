@@ -521,11 +521,19 @@ backup_trial_join(
 	    strerror(error));
 }
 
-/* If the owner cannot remove the directory, then root has created it. */
+/* If the owner cannot remove the directory, then root has created it. The owner
+ * still empties it, because root deletes no tree that the owner can change. */
 void
 backup_trial_end(const struct instance *owner, const char *trial)
 {
-	if (!backup_tree_remove(owner, trial, NULL))
+	OwnerRights *rights = backup_as_owner(owner, NULL);
+	bool is_removed;
+
+	if (rights == NULL)
+		return;
+	is_removed = tree_empty(trial) == 0 && rmdir(trial) == 0;
+	backup_as_caller(rights);
+	if (!is_removed)
 		(void)rmdir(trial);
 }
 
