@@ -308,7 +308,8 @@ add_instance(
 	if (i == SNAPSHOT_DATABASES_MAX)
 		return;
 	if (i == status->ndatabases)
-		TEXT_COPY(status->databases[status->ndatabases++].name, name);
+		status->ndatabases++;
+	TEXT_COPY(status->databases[i].name, name);
 	status->databases[i].is_managed |=
 	    strcmp(xpath_attribute(instance, "managed"), "false") != 0;
 }
