@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * backup_coordinator.h - who starts a backup: the timer of the primary's node.
+ * backup_coordinator.h - starts the scheduled backups, on the primary's node.
  *
  * The timer runs "gaussha backup due" on every node every minute. On a standby
  * that only checks the node's access to the storage. On the primary it also

@@ -27,7 +27,7 @@
 
 /* How long a job waits for a lock, which a timer may hold for a moment. */
 #define LOCK_MS 10000
-/* A job has limits of its own; the envelope allows little more than this. */
+/* The remote call's timeout, near its maximum: a job has its own deadlines. */
 #define JOB_S (12 * 24 * 3600)
 /* The same as in the timer's unit. */
 #define JOB_NICE      10
@@ -447,9 +447,9 @@ is_online(const struct backup_facts *facts, const char *node)
 }
 
 /*
- * Says who has the lock. Returns 0 for a job that runs, and -1 if its node is
- * gone: NFS 4 keeps a dead node's lock until its lease ends. That attempt is
- * then recorded as failed.
+ * Reports which job holds the lock. Returns 0 if that job runs. Returns -1 and
+ * records the attempt as failed if its node is gone: NFS 4 keeps a dead node's
+ * lock until the NFS lease ends.
  */
 static int
 name_holder(struct backup_run *run, enum backup_lock lock, struct why *why)

@@ -90,7 +90,7 @@ void wal_archived_find_gap(
 
 /*
  * Returns when the first history after this time began, or 0. last_restore_s is
- * the time of the last restore, whose note may be missing, or 0.
+ * the last restore's time or 0, because the archive may lack its note.
  */
 time_t wal_archived_next_history(
     const struct archived_wal *archive, time_t last_restore_s, time_t time);

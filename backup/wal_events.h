@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * wal_events.h - finds the commits in the WAL that may have been a mistake:
- * those that deleted files of relations, and the largest ones. Pure.
+ * drops and truncations, and the largest transactions. Pure.
  */
 #ifndef BACKUP_WAL_EVENTS_H
 #define BACKUP_WAL_EVENTS_H

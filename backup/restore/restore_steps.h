@@ -160,9 +160,9 @@ enum read_result restore_verify(
     const struct instance *recovered, struct moment deadline, struct why *why);
 
 /*
- * For a restore: checks the recovered backup, whose server runs. Unless it is
- * sound, the reason is stored in its directory. Returns false only if that
- * fails.
+ * Checks a backup that a restore has recovered; its server must be running. If
+ * the check fails, stores the reason in the backup's directory. Returns false
+ * only if the reason cannot be stored.
  */
 bool restore_verify_and_note(const struct restore *restore, struct why *why);
 
