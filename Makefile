@@ -55,7 +55,7 @@ ALL_CFLAGS = -std=$(STANDARD) -pthread -ffunction-sections -fdata-sections $(DEF
 ALL_LDFLAGS = -pthread $(LDFLAGS) $(if $(SAN),$(SANITIZE),-pie -Wl$(comma)-z$(comma)relro$(comma)-z$(comma)now) -Wl,--as-needed,--gc-sections
 
 # What is installed.  A new program is one word here, one line of each kind in
-# tests/packaging/files.txt, and what its kind asks for:
+# tests/host/packaging/files.txt, and what its kind asks for:
 #   an agent     main.c below agents/; its manual page is generated
 #   a daemon     in SBINDIR; packaging/systemd/NAME.service, doc/man/NAME.8; a
 #                word in the spec's list of daemons

@@ -66,7 +66,7 @@
 struct database;
 struct keeper;
 
-/* Marks a member that only keeper/core/ may write. tests/lint/structure.py
+/* Marks a member that only keeper/core/ may write. tests/host/lint/structure.py
  * compiles all other files with such members as constants. */
 #ifndef CORE_STATE
 #define CORE_STATE

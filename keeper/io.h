@@ -4,7 +4,7 @@
  *
  * The keeper reaches the clock, its event loop, files, devices and other
  * processes only through keeper->io, so that tests/simulators/keepersim can run
- * whole keepers in virtual time. tests/lint/structure.py checks this. The
+ * whole keepers in virtual time. tests/host/lint/structure.py checks this. The
  * exceptions are the log, and functions that run in a child process.
  *
  * A member has the name, the type and the contract of the function that it

@@ -132,7 +132,7 @@ A standby is promoted only if it holds every commit that was acknowledged.
     MANDIR=%{_mandir} DOCDIR=%{_docdir}/%{name} UNITDIR=%{_unitdir} \
     PRESETDIR=%{_presetdir} TMPFILESD=%{_tmpfilesdir} SYSUSERSD=%{_sysusersdir}
 # The package has exactly the files that the Makefile installs.
-# tests/packaging/files.txt lists the expected ones.  Manual pages are
+# tests/host/packaging/files.txt lists the expected ones.  Manual pages are
 # compressed after this step.
 find %{buildroot} ! -type d -printf '/%%P\n' | sed -e 's|^%{_mandir}/.*|&*|' \
     -e 's|^%{_datadir}/locale/zh_CN/|%%lang(zh_CN) &|' >installed

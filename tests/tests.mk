@@ -4,7 +4,7 @@
 # For a make that runs on all cores, unless the caller has chosen a number of jobs.
 IN_PARALLEL = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(shell nproc))
 
-CLIENTS := tests/chaos/client tests/writer
+CLIENTS := tests/cluster/chaos/client tests/lab/writer
 $(foreach folder,$(CLIENTS),$(eval $(call archive,$(folder))))
 
 # The world of the simulator of whole keepers.
@@ -49,24 +49,24 @@ test:
 ## Clients, simulators and stand-ins.
 
 # The client that writes, and the judge of what it wrote.
-$(BUILD)/writer: $(BUILD)/tests/writer/main.o $(call archives,tests/writer)
+$(BUILD)/writer: $(BUILD)/tests/lab/writer/main.o $(call archives,tests/lab/writer)
 	$(LINK) -lpq
 
 # A client of the chaos test, and keepers and a quorum device that it must find out.
-$(BUILD)/chaos-client: $(BUILD)/tests/chaos/client/main.o $(call archives,$(CLIENTS))
+$(BUILD)/chaos-client: $(BUILD)/tests/cluster/chaos/client/main.o $(call archives,$(CLIENTS))
 	$(LINK) -lpq
 BROKEN := $(addprefix $(BUILD)/broken/,GRANT BARRIER NAMES)
-$(BROKEN:=.o): $(BUILD)/broken/%.o: tests/chaos/broken.c
+$(BROKEN:=.o): $(BUILD)/broken/%.o: tests/cluster/chaos/broken.c
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(ALL_CFLAGS) -DLEFT_OUT=$* -c $< -o $@
-$(BROKEN): %: %.o tests/chaos/broken.flags $(BUILD)/keeper/dispatch/main.o $(SHARED)
-	$(LINK) @tests/chaos/broken.flags $(DAEMON_LIBS)
-$(BUILD)/broken/SILENCE: $(BUILD)/tests/chaos/broken_vote.o $(BUILD)/quorumd/main.o $(SHARED)
+$(BROKEN): %: %.o tests/cluster/chaos/broken.flags $(BUILD)/keeper/dispatch/main.o $(SHARED)
+	$(LINK) @tests/cluster/chaos/broken.flags $(DAEMON_LIBS)
+$(BUILD)/broken/SILENCE: $(BUILD)/tests/cluster/chaos/broken_vote.o $(BUILD)/quorumd/main.o $(SHARED)
 	@mkdir -p $(@D)
 	$(LINK) -Wl,--wrap=decide_tie_living $(DAEMON_LIBS)
 
 # A keeper of a later release, for a cluster of today's.
-$(BUILD)/later/gausshad: $(BUILD)/tests/compat/later.o $(BUILD)/keeper/dispatch/main.o $(SHARED)
+$(BUILD)/later/gausshad: $(BUILD)/tests/unit/compat/later.o $(BUILD)/keeper/dispatch/main.o $(SHARED)
 	@mkdir -p $(@D)
 	$(LINK) -Wl,--wrap=wire_end -Wl,--wrap=own_report_make $(DAEMON_LIBS)
 
@@ -149,18 +149,18 @@ $(BUILD)/old-kernel: tests/old_kernel.c tests/old_kernel.h
 	$(Q)$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) $< -o $@
 
 # doc/developers/protocol.md, from the tables of protocol/.
-$(BUILD)/protocol_page: $(BUILD)/tests/lint/protocol_page.o $(SHARED)
+$(BUILD)/protocol_page: $(BUILD)/tests/host/lint/protocol_page.o $(SHARED)
 	$(LINK) -ldl -lqb
 protocol-page: $(BUILD)/protocol_page
 	$(Q)$< >$(BUILD)/protocol.md && cp $(BUILD)/protocol.md doc/developers/protocol.md
 
 # Stands in for the keeper where an agent is tried without corosync.
-$(BUILD)/keeper_double: $(BUILD)/tests/agent/keeper_double.o $(SHARED)
+$(BUILD)/keeper_double: $(BUILD)/tests/host/agent/keeper_double.o $(SHARED)
 	$(LINK) -ldl -lqb
 
 # The database of the tests, an openGauss face over PostgreSQL.
-$(BUILD)/double/installed: $(shell find tests/double -type f ! -name '*.md' ! -path '*/captures/*' ! -name 'test_*' 2>/dev/null)
-	$(Q)tests/double/install $(BUILD)/double
+$(BUILD)/double/installed: $(shell find tests/lab/double -type f ! -name '*.md' ! -path '*/captures/*' ! -name 'test_*' 2>/dev/null)
+	$(Q)tests/lab/double/install $(BUILD)/double
 	$(Q)touch $@
 double: $(BUILD)/double/installed
 
@@ -174,22 +174,22 @@ lab: deps-lab $(BUILD)/root/installed $(BUILD)/double/installed $(BUILD)/writer 
 
 # The packages of earlier releases, for clusters that are of two.
 released: last-release
-	$(Q)tests/compat/build
+	$(Q)tests/unit/compat/build
 last-release:
-	$(Q)tests/compat/build last
+	$(Q)tests/unit/compat/build last
 
 ## For the virtual machines.
 
-$(BUILD)/vm/starve: $(BUILD)/tests/vm/starve.o $(SHARED)
+$(BUILD)/vm/starve: $(BUILD)/tests/cluster/vm/starve.o $(SHARED)
 	@mkdir -p $(@D)
 	$(LINK) -lqb
-$(BUILD)/vm/slow_clock.so: tests/vm/slow_clock.c
+$(BUILD)/vm/slow_clock.so: tests/cluster/vm/slow_clock.c
 	@mkdir -p $(@D)
 	$(Q)$(CC) -D_GNU_SOURCE $(WARNINGS) -O2 -shared -fPIC $< -o $@ -ldl
 
 ## Fuzzers.
 
-FUZZ := $(patsubst tests/fuzz/%.c,build-fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
+FUZZ := $(patsubst tests/unit/fuzz/%.c,build-fuzz/%,$(wildcard tests/unit/fuzz/fuzz_*.c))
 FUZZ_FLAGS := -g -O1 -std=gnu11 $(DEFINES) -I. -MMD -MP -Werror=int-conversion -Werror=incompatible-pointer-types \
               -fsanitize=fuzzer-no-link,address,undefined
 # Both resource agents define action_start() and the like, and the linker takes the first.
@@ -200,7 +200,7 @@ build-fuzz/%.o: %.c
 	$(Q)clang $(FUZZ_FLAGS) $(LIBRARIES) -c $< -o $@
 build-fuzz/all.a: $(FUZZED) $(GENERATED:%=build-fuzz/%)
 	$(Q)rm -f $@ && ar rcs $@ $^
-build-fuzz/fuzz_%: tests/fuzz/fuzz_%.c build-fuzz/all.a
+build-fuzz/fuzz_%: tests/unit/fuzz/fuzz_%.c build-fuzz/all.a
 	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $(LIBRARIES) $< build-fuzz/all.a -o $@ \
 	    $(COMMAND_LIBS) $(DAEMON_LIBS)
 fuzzers: $(FUZZ)

@@ -9,7 +9,7 @@ PYTEST   = /usr/bin/python3 -m pytest $(if $(ONLY),--only="$(ONLY)") $(if $(JOUR
            $(if $(SHARD),--shard=$(SHARD))
 TOGETHER = $(PYTEST) -n $(WORKERS)
 
-# A long run continues as long as the product is the same: tests/harness/sums.py.
+# A long run continues as long as the product is the same: tests/lab/harness/sums.py.
 # SHARD=i/n runs one of n parts, which has a journal of its own.
 PRODUCT_SUM = $(eval PRODUCT_SUM := $(shell /usr/bin/python3 -m tests.harness.sums))$(PRODUCT_SUM)
 RUN_NAME    = $(PRODUCT_SUM)$(if $(SHARD),-$(subst /,of,$(SHARD))).tsv
@@ -26,7 +26,7 @@ resumed = $(RESULTS) prune $(JOURNAL) && $(1) --resume; $(SUM_UP) $$?
 # labs, all workers finish them.  Cases that have passed according to JOURNAL are left out.
 SHARING = not (real or vm or alone or computes)
 in_two_passes = earlier=$$(cat $(JOURNAL) 2>/dev/null | wc -l); \
-    tests/harness/idle $(PYTEST) $(1) --resume --timeout=0 -m computes >$(BUILD)/computes.log & computing=$$!; \
+    tests/lab/harness/idle $(PYTEST) $(1) --resume --timeout=0 -m computes >$(BUILD)/computes.log & computing=$$!; \
     $(PYTEST) $(1) --resume -m '$(SHARING) and one_host' & beside=$$!; \
     trap 'kill $$computing $$beside' INT TERM; \
     $(TOGETHER) $(1) --resume -m '$(SHARING) and not one_host'; together=$$?; \
@@ -43,20 +43,20 @@ check: deps-check
 
 lint: deps-lint
 	$(Q)$(MAKE) $(IN_PARALLEL) all $(BUILD)/protocol_page
-	$(Q)$(TOGETHER) tests/lint
+	$(Q)$(TOGETHER) tests/host/lint
 
 lint-quick:
 	$(Q)$(MAKE) $(IN_PARALLEL) all $(BUILD)/protocol_page
-	$(Q)$(TOGETHER) tests/lint --tier=quick
+	$(Q)$(TOGETHER) tests/host/lint --tier=quick
 
 # Each fuzzer runs FOR seconds, or with FOR=seeded on a fixed series of inputs.
 FOR ?= 30
 fuzz: deps-fuzz
 	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers
-	$(Q)FOR=$(FOR) $(PYTEST) tests/fuzz
+	$(Q)FOR=$(FOR) $(PYTEST) tests/unit/fuzz
 
 # The rotating cases.  ONLY also selects among the other cases of the lab's suites.
-# BUDGET=seconds [HISTORY=file] chooses as CI does: tests/harness/ci_choice.py.
+# BUDGET=seconds [HISTORY=file] chooses as CI does: tests/lab/harness/ci_choice.py.
 MORE = --tier=rotating $(if $(ONLY),--tier=smoke --tier=release) \
     $(if $(BUDGET),--tier=release --budget=$(BUDGET) $(if $(HISTORY),--history="$(HISTORY)"))
 more: JOURNAL ?= $(BUILD)/more.tsv
@@ -91,10 +91,10 @@ real-beliefs: real-installation
 	$(Q)$(call resumed,GAUSSHOME="$(abspath $(GAUSSHOME))" $(TOGETHER) -m belief)
 real-all: real-installation
 	$(Q)$(MAKE) $(IN_PARALLEL) more-programs
-	$(Q)GAUSSHOME="$(abspath $(GAUSSHOME))" $(PYTEST) --timeout=3600 -m 'not quick' -k 'not test_broken' \
+	$(Q)GAUSSHOME="$(abspath $(GAUSSHOME))" $(PYTEST) --timeout=3600 -m 'not quick and not vm' -k 'not test_broken' \
 	    $(if $(UPGRADE_ARCHIVE),,--ignore=tests/cluster/real/test_real_upgrade.py) \
 	    --ignore=tests/cluster/upgrade/test_upgrade_opengauss.py \
-	    tests/demo tests/pages tests/cluster tests/chaos
+	    --ignore=tests/cluster/heal tests/lab/demo tests/cluster
 .PHONY: real-installation real-beliefs real-all
 
 lab-programs: deps-lab
@@ -102,7 +102,7 @@ lab-programs: deps-lab
 	$(Q)$(MAKE) $(IN_PARALLEL) lab
 
 demo: lab-programs
-	$(Q)tests/demo/demo
+	$(Q)tests/lab/demo/demo
 
 # make chaos [DURATION=seconds] [SEED=n] [NODES=3..5]: faults at random, the
 # clients' histories judged; make chaos-broken: products that it must find out.
@@ -110,16 +110,16 @@ DURATION ?= 300
 SEED     ?= 1
 chaos: lab-programs
 	$(Q)packaging/deps drivers
-	$(Q)tests/chaos/chaos $(DURATION) $(SEED) $(NODES)
+	$(Q)tests/cluster/chaos/chaos $(DURATION) $(SEED) $(NODES)
 chaos-broken: lab-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) $(BROKEN) $(BUILD)/broken/SILENCE
-	$(Q)$(PYTEST) tests/chaos/test_broken.py
+	$(Q)$(PYTEST) tests/cluster/chaos/test_broken.py
 
 # make bench: the table of clients' waits, then the limits on time of all tests.
 # With ONLY=name or RUNS=n, only the table.  tests/bench/bench explains TOLERATE, BESIDE and PEER.
 bench: lab-programs
 	$(Q)packaging/deps drivers
-	$(if $(BESIDE),$(Q)tests/compat/build optimized)
+	$(if $(BESIDE),$(Q)tests/unit/compat/build optimized)
 	$(Q)ONLY="$(ONLY)" RUNS="$(RUNS)" tests/bench/bench
 	$(if $(ONLY)$(RUNS),,$(Q)$(MAKE) --no-print-directory bench-limits)
 bench-limits: JOURNAL ?= $(BUILD)/bench-limits/$(RUN_NAME)
@@ -129,29 +129,29 @@ bench-limits: more-programs
 
 # make bench-beside [RUNS=n]: the last release and this tree, in turns.
 bench-beside: lab-programs
-	$(Q)tests/compat/build optimized
+	$(Q)tests/unit/compat/build optimized
 	$(Q)tests/bench/beside $(RUNS)
 
 # Everyday disturbances, each with a limit.  Here ONLY is one phrase.
 drills: lab-programs
-	$(Q)$(PYTEST) --speed -rfEP tests/drills --only="$$(printf %s "$(ONLY)" | tr -cs A-Za-z0-9 _)"
+	$(Q)$(PYTEST) --speed -rfEP tests/bench/drills --only="$$(printf %s "$(ONLY)" | tr -cs A-Za-z0-9 _)"
 
-# What heals in minutes; tests/heal/README.md.
+# What heals in minutes; tests/cluster/heal/README.md.
 heal: lab-programs
-	$(Q)$(PYTEST) -rfEP tests/heal
+	$(Q)$(PYTEST) -rfEP tests/cluster/heal
 
 # make platforms [ONLY="SYSTEM SUITE"]: on the programs of several systems, of
 # which those that the host has not are made in build/systems.  SYSTEM may also
 # be the path of a root directory.
 platforms: deps-platforms
 	$(Q)$(MAKE) $(IN_PARALLEL) lab released
-	$(Q)tests/platforms/platforms $(ONLY)
+	$(Q)tests/host/platforms/platforms $(ONLY)
 
-# Virtual machines with their own kernel; tests/vm/README.md.  POLICY=dir enforces that
+# Virtual machines with their own kernel; tests/cluster/vm/README.md.  POLICY=dir enforces that
 # policy of SELinux in them.
 vm: JOURNAL ?= $(BUILD)/vm/$(if $(POLICY),enforcing-)$(RUN_NAME)
 vm: vm-programs
-	$(Q)$(call resumed,$(PYTEST) tests/vm)
+	$(Q)$(call resumed,$(PYTEST) tests/cluster/vm)
 vm-programs: deps-vm
 	$(Q)$(MAKE) --no-print-directory deb last-release
 	$(Q)$(MAKE) $(IN_PARALLEL) double $(BUILD)/writer $(BUILD)/vm/starve $(BUILD)/vm/slow_clock.so

@@ -5,7 +5,7 @@
  *
  * openGauss admits some TCP clients as its superuser whatever pg_hba.conf says.
  * So every command that starts a server is run by server_start_closed();
- * tests/lint/structure.py checks that.
+ * tests/host/lint/structure.py checks that.
  */
 #ifndef GAUSS_PROGRAMS_SERVER_START_H
 #define GAUSS_PROGRAMS_SERVER_START_H

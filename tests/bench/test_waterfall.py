@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from tests.bench import waterfall
-from tests.drills.catalog import DRILLS
+from tests.bench.drills.catalog import DRILLS
 
 pytestmark = pytest.mark.quick
 

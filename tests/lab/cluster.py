@@ -143,7 +143,7 @@ class Lab(Links):
         root            an installation: what the package has, or `make install DESTDIR=root`
         gausshome       the database's installation, seen as /opt/openGauss
         system          the root directory of another system, whose programs the nodes
-                        run in place of the host's; tests/platforms/root makes one
+                        run in place of the host's; tests/host/platforms/root makes one
         wait            return when all nodes are online
         first_region    so many nodes are one cluster, and the rest another; no waiting
         """

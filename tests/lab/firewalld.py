@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A stand-in for firewalld in a node: firewall-cmd with a running and a permanent
 configuration, which filters the ports of the service high-availability with nftables.
-It admits all other ports.  tests/platforms/test_install.py has the real firewalld."""
+It admits all other ports.  tests/host/platforms/test_install.py has the real firewalld."""
 from tests.lab.cluster import address
 
 FIREWALL_CMD = r"""#!/bin/sh

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The next holder of a virtual IP ends the connections that the keepers have shared.
-tests/agent/test_vip_takeover.py has the variants of the network."""
+tests/host/agent/test_vip_takeover.py has the variants of the network."""
 import functools
 import time
 import unittest

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from tests.agent import plain_postgres
+from tests.host.agent import plain_postgres
 from tests.harness import database, speed
 from tests.harness.kept import Bed
 from tests.harness.stage import now_ms

@@ -8,8 +8,8 @@ import time
 
 import pytest
 
-from tests.chaos import check_address
-from tests.chaos.lookout import Lookout
+from tests.cluster.chaos import check_address
+from tests.cluster.chaos.lookout import Lookout
 from tests.harness import speed
 from tests.harness.button import Button
 from tests.harness.leased import WATCHDOG_S, Leased

@@ -18,7 +18,7 @@ from tests.harness.stage import CALM_MS, Fault, Stage, now_ms
 from tests.lab import firewalld
 from tests.lab.cluster import VIP, address
 from tests.lab.nodefiles import INTERCONNECT_NET
-from tests.pages.reader import blocks_of
+from tests.cluster.pages.reader import blocks_of
 
 pytestmark = pytest.mark.rotating
 

@@ -13,7 +13,7 @@ from tests.lab.cluster import Lab
 
 pytestmark = pytest.mark.rotating
 
-# The command prints nothing before its end, so tests/harness/walk.py cannot interrupt it.
+# The command prints nothing before its end, so tests/lab/harness/walk.py cannot interrupt it.
 KILL_ENABLE = """
 gaussha quorum enable --gateway 10.99.0.1 &
 timeout 20 sh -c 'until grep -q 10.99.0.1 /etc/corosync/corosync.conf; do :; done'

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from tests.double.bed import AS_OWNER, BASE_PORT, ENVIRONMENT
+from tests.lab.double.bed import AS_OWNER, BASE_PORT, ENVIRONMENT
 from tests.harness.database import INITDB_S, PASSWORD
 from tests.harness.one_host import CHECKOUT, own_host, read
 from tests.polling import poll

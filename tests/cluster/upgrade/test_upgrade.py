@@ -2,7 +2,7 @@
 """Three nodes are upgraded from the release before, one after the other, and go
 back to it, under a database that runs and a client that writes; while they are of
 two releases a process is killed, a power is cut and the primary is moved.  dpkg
-does it, with the packages' own scripts.  tests/compat/test_mixed.py has more."""
+does it, with the packages' own scripts.  tests/unit/compat/test_mixed.py has more."""
 import pytest
 
 from tests.harness import speed

@@ -14,8 +14,8 @@ from tests.harness.story import run_steps
 from tests.harness.upgrading import LONG_S, STORE, UPGRADE, Upgrading
 from tests.harness.walk import CTRL_C, Walk
 from tests.lab.cluster import INSTALLATION
-from tests.pages.reader import Reader
-from tests.pages.substitutions import Substitutions
+from tests.cluster.pages.reader import Reader
+from tests.cluster.pages.substitutions import Substitutions
 
 pytestmark = pytest.mark.release
 

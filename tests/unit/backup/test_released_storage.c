@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The catalog and the archive that 0.7.0 wrote on a real openGauss, and its own
- * list of them: tests/compat/storage.py. */
+ * list of them: tests/unit/compat/storage.py. */
 #include <time.h>
 
 #include "backup/backup_storage.h"
@@ -68,7 +68,7 @@ set_up(void)
 	static char text[8192], owner[32];
 	static struct run tar;
 	const char *const argv[] = { "sh", "-ec",
-		"tar --no-same-owner -C \"$0\" -xJf tests/compat/0.7.0/storage.tar.xz; "
+		"tar --no-same-owner -C \"$0\" -xJf tests/unit/compat/0.7.0/storage.tar.xz; "
 		"for f in \"$0\"/archive/0*[0-9A-F]; do touch -r $f \"$0/time\"; "
 		"truncate -s 16M $f; touch -r \"$0/time\" $f; done; chown -R $1 \"$0\"",
 		scratch.datadir, owner, NULL };

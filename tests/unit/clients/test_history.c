@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "tests/writer/history.h"
+#include "tests/lab/writer/history.h"
 
 #include <string.h>
 

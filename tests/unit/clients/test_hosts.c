@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "tests/writer/hosts.h"
+#include "tests/lab/writer/hosts.h"
 
 #include <string.h>
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "tests/writer/judge.h"
+#include "tests/lab/writer/judge.h"
 
 #include <stdint.h>
 #include <string.h>
 
+#include "tests/lab/writer/history.h"
 #include "tests/unit/check.h"
-#include "tests/writer/history.h"
 
 #define ALWAYS ((struct span){ 0, INT64_MAX })
 

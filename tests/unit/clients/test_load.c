@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "tests/chaos/client/load.h"
+#include "tests/cluster/chaos/client/load.h"
 
 #include <stdio.h>
 #include <string.h>

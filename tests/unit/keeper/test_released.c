@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Every release's messages and files can be read, and what is sent and written
- * today is what those releases read: tests/compat/VERSION has their own bytes.
+ * today is what those releases read: tests/unit/compat/VERSION has their own
+ * bytes.
  */
 #include <glob.h>
 #include <stdio.h>
@@ -15,8 +16,8 @@
 #include "protocol/registry.h"
 #include "protocol/request.h"
 #include "protocol/requests.h"
-#include "tests/compat/samples.h"
 #include "tests/unit/check.h"
+#include "tests/unit/compat/samples.h"
 #include "tests/unit/lone_keeper.h"
 
 static struct keeper keeper;
@@ -31,7 +32,7 @@ with_every_release(void (*check)(void))
 {
 	glob_t found;
 
-	CHECK(IS_EQ(glob("tests/compat/[0-9]*", 0, NULL, &found), 0) &&
+	CHECK(IS_EQ(glob("tests/unit/compat/[0-9]*", 0, NULL, &found), 0) &&
 	      IS_GE(found.gl_pathc, 2));
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		release = found.gl_pathv[i];

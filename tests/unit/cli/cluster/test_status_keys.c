@@ -23,7 +23,7 @@
 static struct keeper keeper;
 
 /* A record with a rule, a history and a fencing. */
-#define STORED "tests/compat/0.5.0"
+#define STORED "tests/unit/compat/0.5.0"
 
 static const struct moment earlier = { 1000000 }, now = { 1060000 };
 static struct scratch stored;

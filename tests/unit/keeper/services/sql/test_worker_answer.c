@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What the keeper takes from workers that may have been taken over. */
-#include "tests/fuzz/worker_answer.h"
+#include "tests/unit/fuzz/worker_answer.h"
 
 #include "tests/unit/chance.h"
 #include "tests/unit/check.h"
