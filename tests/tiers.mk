@@ -9,16 +9,13 @@ PYTEST   = /usr/bin/python3 -m pytest $(if $(ONLY),--only="$(ONLY)") $(if $(JOUR
            $(if $(SHARD),--shard=$(SHARD))
 TOGETHER = $(PYTEST) -n $(WORKERS)
 
-# A long run continues as long as the product is the same: tests/lab/harness/sums.py.
-# SHARD=i/n runs one of n parts, which has a journal of its own.
-PRODUCT_SUM = $(eval PRODUCT_SUM := $(shell /usr/bin/python3 -m tests.harness.sums))$(PRODUCT_SUM)
-RUN_NAME    = $(PRODUCT_SUM)$(if $(SHARD),-$(subst /,of,$(SHARD))).tsv
-RESULTS     = /usr/bin/python3 -m tests.harness.results
-SELECTION   = $(if $(SHARD),$(comma) shard $(SHARD))$(if $(ONLY),$(comma) only $(ONLY))
-SUM_UP      = $(RESULTS) sum $(JOURNAL) "product $(PRODUCT_SUM)$(SELECTION):"
+# A long run continues until its journal is deleted.  SHARD=i/n runs one of n parts, which
+# has a journal of its own.
+RUN_NAME = $(if $(SHARD),$(subst /,of,$(SHARD)),all).tsv
+SUM_UP   = /usr/bin/python3 -m tests.harness.results sum $(JOURNAL) "$(JOURNAL)$(if $(ONLY),$(comma) only $(ONLY)):"
 
 # $(call resumed,pytest's command): leaves out the cases that have passed according to JOURNAL.
-resumed = $(RESULTS) prune $(JOURNAL) && $(1) --resume; $(SUM_UP) $$?
+resumed = $(1) --resume; $(SUM_UP) $$?
 
 # $(call in_two_passes,options): the cases that can share the host, then those
 # that need it alone.  In the first pass, the cases without a lab run beside two labs,
@@ -71,12 +68,11 @@ more-programs: deps-check
 check-all: JOURNAL ?= $(BUILD)/check-all/$(RUN_NAME)
 check-all: more-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers
-	$(Q)$(RESULTS) prune $(JOURNAL)
 	$(Q)$(call in_two_passes,)
 
 # make real GAUSSHOME=DIR: the cases of doc/developers/beliefs.md on a real openGauss.
-# It continues where it has stopped, as long as the release and the product are the
-# same.  make real-all runs all suites of the lab there, and ONLY selects among these.
+# Each build of openGauss has its own journal.  make real-all runs all suites of the lab
+# there, and ONLY selects among these.
 real: $(if $(ONLY),real-all,real-beliefs)
 real-installation:
 	@test -n "$(GAUSSHOME)" || \

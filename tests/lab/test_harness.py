@@ -12,7 +12,7 @@ import types
 
 import pytest
 
-from tests.harness import ci_choice, results, selection, sums
+from tests.harness import ci_choice, results, selection
 from tests.harness.stage import CHECKOUT
 from tests.polling import poll
 
@@ -169,33 +169,11 @@ def test_only_the_failures_of_earlier_runs_are_repeated(run, tmp_path):
     assert [result.outcome for result in results.read(tmp_path / "journal").values()] == ["passed", "failed", "passed"]
 
 
-@pytest.mark.parametrize("changed, repeated", [
-    ("keeper/core/lease.c", "abcd"), ("Makefile", "abcd"), ("packaging/systemd/gausshad.service", "abcd"),
-    ("doc/monitoring/dashboard.json", "abcd"), ("doc/findings.md", "abcd"),
-    ("tests/cluster/test_a.py", "ad"), ("tests/unit/lib/test_text.c", "cd"), ("tests/lab/cluster.py", "d"),
-    ("README.md", "d"), ("doc/man/gaussha.1", "d"), ("tests/cluster/README.md", "d"),
-    ("build/gaussha", ""), ("notes.txt", ""), ("keeper/.lease.c.swp", "")])
-def test_a_journal_keeps_the_results_that_a_change_does_not_touch(tmp_path, changed, repeated):
-    cases = {"a": "tests/cluster/test_a.py::A::test_x", "b": "tests/cluster/test_b.py::test_x",
-             "c": "tests/unit/test_unit.py::test_x[a/b]", "d": "tests/host/lint/test_lint.py::test_x"}
-    journal, file = tmp_path / "build/journal.tsv", tmp_path / changed
-    file.parent.mkdir(parents=True, exist_ok=True)
-    file.write_text("before")
-    for case in cases.values():
-        results.append(journal, case, results.Result("passed", 1, "quick"), sums.Tree(tmp_path).stamp(case))
-    file.write_text("after")
-    assert results.prune(journal, sums.Tree(tmp_path)) == len(repeated)
-    assert list(results.read(journal)) == [case for name, case in cases.items() if name not in repeated]
-
-
-def test_a_repaired_file_runs_again_and_its_deleted_cases_no_longer_count(run, tmp_path):
-    options, journal = ("--journal=journal", "--resume"), tmp_path / "journal"
+def test_after_a_repair_only_the_failed_case_runs_again(run, tmp_path):
+    options = ("--journal=journal", "--resume")
     assert run("def test_a(): pass\ndef test_b(): assert 0", *options)[1] == "1 passed, 1 failed"
-    assert results.prune(journal, sums.Tree(tmp_path)) == 0
-    (tmp_path / "test_sample.py").write_text(HEAD + "def test_a(): pass")
-    assert results.prune(journal, sums.Tree(tmp_path)) == 2
-    assert run("def test_a(): pass", *options)[1] == "1 passed, 0 failed"
-    assert list(results.read(journal)) == ["test_sample.py::test_a"]
+    assert run("def test_a(): pass\ndef test_b(): pass", *options)[1] == "1 passed, 0 failed"
+    assert results.closing_line(results.read(tmp_path / "journal").values()) == "2 passed, 0 failed"
 
 
 def test_the_shards_together_run_each_case_once(run, tmp_path):

@@ -6,7 +6,7 @@ import time
 
 import pytest
 
-from tests.harness import results, sums
+from tests.harness import results
 
 BEST_TO_WORST = ("passed", "skipped", "failed")
 
@@ -26,7 +26,6 @@ class Progress:
     def __init__(self, config):
         self.option = config.option
         self.terminal = config.pluginmanager.get_plugin("terminalreporter")
-        self.tree = config.option.journal and sums.Tree(config.rootpath)
         self.begun = time.monotonic()
         self.reports = collections.defaultdict(list)    # by running case
         self.results = collections.defaultdict(dict)    # by group and finished case
@@ -65,7 +64,7 @@ class Progress:
         group = results.group_of(case)
         self.results[group][case] = result
         if self.option.journal:
-            results.append(self.option.journal, case, result, self.tree.stamp(case))
+            results.append(self.option.journal, case, result)
         if result.outcome == "failed":
             self.print(f"FAILED {case}")
         self.waiting[group] -= 1

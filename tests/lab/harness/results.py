@@ -1,10 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The results of test runs in a file, the journal, which has one line for each case.
 
-usage: python3 -m tests.harness.results sum|prune|durations JOURNAL [TITLE STATUS...]
+usage: python3 -m tests.harness.results sum|durations JOURNAL [TITLE STATUS...]
   sum        prints the failed cases, their causes, and the closing line after TITLE;
              each STATUS is the exit status of a pytest that has written to JOURNAL
-  prune      deletes the results of another product, and of tests that have changed
   durations  writes the measured seconds to tests/durations.tsv
 """
 import collections
@@ -13,7 +12,6 @@ import re
 import sys
 
 from tests import CHECKOUT
-from tests.harness import sums
 
 DURATIONS = pathlib.Path(CHECKOUT, "tests/durations.tsv")
 LOGS = pathlib.Path(CHECKOUT, "build/logs")
@@ -38,21 +36,10 @@ def read(journal, after_line=0):
     return {row[3]: Result(row[0], float(row[1]), row[2]) for row in rows(journal)[after_line:] if len(row) >= 4}
 
 
-def append(journal, case, result, stamp=""):
+def append(journal, case, result):
     journal.parent.mkdir(parents=True, exist_ok=True)
     with journal.open("a", encoding="utf-8") as file:
-        file.write(f"{result.outcome}\t{result.seconds:.1f}\t{result.tier}\t{case}\t{stamp}\n")
-
-
-def prune(journal, tree):
-    """Returns the number of cases that have lost their result."""
-    before = read(journal)
-    if before:
-        new = journal.with_suffix(".new")
-        new.write_text("".join("\t".join(row) + "\n" for row in rows(journal)
-                               if len(row) == 5 and row[4] == tree.stamp(row[3])), encoding="utf-8")
-        new.replace(journal)
-    return len(before) - len(read(journal))
+        file.write(f"{result.outcome}\t{result.seconds:.1f}\t{result.tier}\t{case}\n")
 
 
 def logs_of(case, folder=LOGS):
@@ -97,13 +84,9 @@ def write_durations(results):
 
 
 def main():
-    if len(sys.argv) < 3 or sys.argv[1] not in ("sum", "prune", "durations"):
+    if len(sys.argv) < 3 or sys.argv[1] not in ("sum", "durations"):
         sys.exit(__doc__)
     journal = pathlib.Path(sys.argv[2])
-    if sys.argv[1] == "prune":
-        if outdated := prune(journal, sums.Tree()):
-            print(f"{journal}: the product or the test has changed since {outdated} of its cases ran.")
-        return
     results = read(journal)
     if not results:
         sys.exit("No case has run.  If you selected cases by name, check the words.")
