@@ -47,6 +47,16 @@ def test_a_long_group_is_split_and_a_long_case_still_runs():
     assert choose([Case(name("long"), 50)], (), {}, 60, 0) == {name("long")}
 
 
+def test_a_set_up_is_paid_in_full_and_only_once():
+    shared = [Case(name("shared", number), 1, 20) for number in range(3)]
+    assert choose(shared, ["shared"], {}, 20, 0) == set()
+    assert choose(shared, ["shared"], {}, 46, 0) == {case.name for case in shared}
+
+
+def test_the_budget_holds_when_everything_has_changed():
+    assert len(chosen("abcdefghi", ["*"])) == 3
+
+
 def test_a_file_selects_the_suites_of_its_nearest_folder():
     table = {"keeper": ["keeper"], "keeper/lease": ["lease"], "tests/cluster/chaos": ["chaos"]}
     assert ci_choice.patterns_for(["keeper/lease/a.c", "README.md"], table) == {"lease"}

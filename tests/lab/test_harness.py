@@ -217,13 +217,13 @@ def test_a_failure_does_not_spread_and_steps_keep_their_order(run):
 
 def test_runs_within_a_budget_take_turns_and_both_passes_share_it(run, tmp_path):
     source = "def test_quick(): pass\n" + "".join(
-        f"@pytest.mark.release\n{'@pytest.mark.alone' * (n % 2)}\nclass Test{n}:\n  def test_a(self): pass\n"
+        f"@pytest.mark.release\n@pytest.mark.{('computes', 'alone')[n % 2]}\nclass Test{n}:\n  def test_a(self): pass\n"
         for n in range(6))
-    ran = []
+    ran, each_s = [], 2 * selection.UNKNOWN_S + selection.SET_UP_S
     for turn in (1, 2):
         journal = tmp_path / f"journal{turn}"
         for marker in ("not alone", "alone"):
-            run(source, "--tier=release", f"--budget={3 * selection.UNKNOWN_S}", "--history=history",
+            run(source, "--tier=release", f"--budget={3 * each_s}", "--history=history",
                 f"--journal={journal}", "--resume", "-m", marker)
         ci_choice.note_run(tmp_path / "history", results.read(journal), "", turn)
         ran += results.read(journal)

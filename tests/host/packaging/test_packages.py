@@ -365,6 +365,7 @@ class Dnf:
             self.assertEqual(host.installed(), {name: version})
 
 
+@pytest.mark.set_up(1200)
 @pytest.mark.timeout(2 * packages.BUILD_S)
 class CleanBuild(Building, WhatIsInThem, ManualPages, Debian, Rpm, Dnf, Case):
     """One class, so that one worker builds the packages, once.  It takes a lab's place, because the

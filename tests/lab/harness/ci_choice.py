@@ -28,7 +28,8 @@ TIERS = ("rotating", "release")
 DAY_S = 86400
 FAILED, NEVER = -1, 0
 
-Case = collections.namedtuple("Case", "name seconds")
+# set_up_s is spent once, by the first chosen case of a group.
+Case = collections.namedtuple("Case", "name seconds set_up_s", defaults=[0])
 # passed: {case: the time of its last pass, or FAILED}.  commit: of the last green run, or "".
 History = collections.namedtuple("History", "passed commit")
 
@@ -66,8 +67,9 @@ def choose(cases, patterns, passed, budget_s, salt):
     chosen, spent_s = set(), collections.Counter()
     for candidates, most_s in ((filter(is_urgent, waiting), budget_s * SHARE_OF_CHANGES),
                                (waiting, budget_s)):
-        for name, seconds in candidates:
+        for name, own_s, set_up_s in candidates:
             group = results.group_of(name)
+            seconds = own_s if group in spent_s else own_s + set_up_s
             is_balanced = not spent_s[group] or spent_s[group] + seconds <= budget_s * SHARE_OF_A_GROUP
             if name not in chosen and is_balanced and sum(spent_s.values()) + seconds <= most_s:
                 chosen.add(name)

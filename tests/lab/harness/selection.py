@@ -13,6 +13,8 @@ from tests.harness import ci_choice, results
 TIERS = ("quick", "smoke", "analyser", "rotating", "release", "real")
 # For a group that tests/durations.tsv lacks.
 UNKNOWN_S = 60
+# The start of a lab, which a group pays however few of its cases run.
+SET_UP_S = 20
 FOLDERS_WITHOUT_LAB = ("tests/host/agent/", "tests/lab/double/")
 
 
@@ -66,11 +68,18 @@ def is_selected(item, option):
     return not words or any(word in item.nodeid for word in words)
 
 
+def priced(item, recorded_s):
+    """A case that needs the whole host, or only CPU time, costs as much as two labs."""
+    weight = 2 if item.get_closest_marker("alone") or item.get_closest_marker("computes") else 1
+    marked = item.get_closest_marker("set_up")
+    return ci_choice.Case(item.nodeid, weight * recorded_s, marked.args[0] if marked else SET_UP_S)
+
+
 def within_budget(config, items, durations):
     """A case is taken to need an equal part of its group's time."""
     keys = [(tier_of(item), results.group_of(item.nodeid)) for item in items]
     sizes = collections.Counter(keys)
-    cases = [ci_choice.Case(item.nodeid, durations.get(key, UNKNOWN_S) / sizes[key])
+    cases = [priced(item, durations.get(key, UNKNOWN_S) / sizes[key])
              for item, key in zip(items, keys) if not item.get_closest_marker("vm")]
     chosen = ci_choice.choose_for(config.rootpath, cases, config.option.history, config.option.budget)
     return [item for item in items if item.nodeid in chosen or tier_of(item) is None]
