@@ -21,7 +21,7 @@ resumed = $(1) --resume; $(SUM_UP) $$?
 # that need it alone.  In the first pass, the cases without a lab run beside two labs,
 # and the long computations get the CPU time that is left, which may be none.  After the
 # labs, all workers finish them.  Cases that have passed according to JOURNAL are left out.
-SHARING = not (real or vm or alone or computes)
+SHARING = not (real or vm or bench or alone or computes)
 in_two_passes = earlier=$$(cat $(JOURNAL) 2>/dev/null | wc -l); \
     tests/lab/harness/idle $(PYTEST) $(1) --resume --timeout=0 -m computes >$(BUILD)/computes.log & computing=$$!; \
     $(PYTEST) $(1) --resume -m '$(SHARING) and one_host' & beside=$$!; \
@@ -64,7 +64,7 @@ more-programs: deps-check
 	$(Q)$(MAKE) $(IN_PARALLEL) check-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) released $(BROKEN) $(BUILD)/broken/SILENCE
 
-# All but make real and make vm.
+# All but make real, make vm and make drills.
 check-all: JOURNAL ?= $(BUILD)/check-all/$(RUN_NAME)
 check-all: more-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) fuzzers
@@ -111,7 +111,7 @@ chaos-broken: lab-programs
 	$(Q)$(MAKE) $(IN_PARALLEL) $(BROKEN) $(BUILD)/broken/SILENCE
 	$(Q)$(PYTEST) tests/cluster/chaos/test_broken.py
 
-# make bench: the table of clients' waits, then the limits on time of all tests.
+# make bench: the table of clients' waits, then the drills and the limits on time of all tests.
 # With ONLY=name or RUNS=n, only the table.  tests/bench/bench explains TOLERATE, BESIDE and PEER.
 bench: lab-programs
 	$(Q)packaging/deps drivers

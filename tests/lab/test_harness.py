@@ -196,7 +196,7 @@ def test_no_shard_of_twelve_needs_an_hour_of_two_workers():
     """The limit leaves room for the build and for the cases that run alone."""
     minutes = collections.Counter()
     for (tier, group), seconds in results.durations().items():
-        if tier != "real" and not group.startswith("tests/cluster/vm/"):
+        if tier not in ("real", "bench") and not group.startswith("tests/cluster/vm/"):
             minutes[selection.shard_of(group, 12)] += seconds / 60
     assert max(minutes.values()) < 90
 

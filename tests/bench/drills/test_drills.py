@@ -19,7 +19,7 @@ from tests.harness.button import Button
 from tests.harness.log_tail import LogTail
 from tests.harness.stage import REJOIN_S, Fault, LabError, Stage, now_ms
 
-pytestmark = [pytest.mark.release, pytest.mark.speed]
+pytestmark = [pytest.mark.bench, pytest.mark.speed]
 
 # Longer than a monitor's interval and a lease, so a late reaction counts too.
 CALM_S = 6

@@ -10,7 +10,7 @@ import pytest
 
 from tests.harness import ci_choice, results
 
-TIERS = ("quick", "smoke", "analyser", "rotating", "release", "real")
+TIERS = ("quick", "smoke", "analyser", "rotating", "release", "real", "bench")
 # For a group that tests/durations.tsv lacks.
 UNKNOWN_S = 60
 # The start of a lab, which a group pays however few of its cases run.
