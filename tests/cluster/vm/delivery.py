@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The files that an administrator copies to a server, as a tar archive on a second disk."""
 import pathlib
-import re
 import shutil
 import tempfile
 
@@ -10,7 +9,6 @@ from tests.cluster.vm.system import output
 
 UNPACK = "rm -rf /root/*.deb && tar -xmf /dev/vdb -C /root"
 ARCHIVE = "openGauss-Server-6.0.2-x86_64.tar.bz2"
-UPGRADE = "upgrade/gaussha.deb"
 RELEASED = "released/gaussha.deb"
 
 
@@ -18,23 +16,11 @@ def last_release():
     return pathlib.Path(CHECKOUT, "tests/unit/compat/releases").read_text(encoding="utf-8").split()[-2]
 
 
-def make_upgrade(package, path):
-    """The same programs and scripts under a higher version."""
-    with tempfile.TemporaryDirectory() as tree:
-        output("dpkg-deb", "--raw-extract", package, tree)
-        control = pathlib.Path(tree, "DEBIAN/control")
-        control.write_text(re.sub(r"(?m)^Version: .*", r"\g<0>+upgrade", control.read_text()))
-        pathlib.Path(tree).chmod(0o755)
-        path.parent.mkdir()
-        output("dpkg-deb", "-Znone", "--build", tree, path)
-
-
 def make(build, package, path):
     with tempfile.TemporaryDirectory() as name:
         root = pathlib.Path(name)
         shutil.copy(package, root)
         shutil.copy(build / "vm/starve", root)
-        make_upgrade(package, root / UPGRADE)
         (root / RELEASED).parent.mkdir()
         for released in build.glob(f"released/{last_release()}/deb/gaussha_*.deb"):
             shutil.copy(released, root / RELEASED)

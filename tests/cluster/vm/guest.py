@@ -18,7 +18,6 @@ QEMU = "qemu-system-x86_64"
 MACHINES = {
     # The chipset has iTCO_wdt, which never resets this machine.
     "q35": ["-machine", "q35"],
-    "pc": ["-machine", "pc"],
     "i6300esb": ["-machine", "pc", "-device", "i6300esb"],
 }
 # Mostly to save emulated instructions.  With norandmaps QEMU reuses the translation of a

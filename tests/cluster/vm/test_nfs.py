@@ -58,18 +58,6 @@ class Nfs(StorageCase):
         self.host.wait(f"{name} is archived",
                        lambda: self.server.attempt(f"test -e {EXPORT}/archive/{name}")[0] == 0, 2)
 
-    def test_nfs_timer_makes_and_proves_a_backup(self):
-        self.begin()
-        with self.undisturbed():
-            backup = self.wait_proven(self.schedule())
-            self.wait_findings()
-        for deed in ("made", "proven"):
-            self.assertIn(f"Backup {backup['id']} of db is {deed} on {self.standby.name}", self.journal(self.primary))
-        self.assertEqual(self.server.run(f"find {EXPORT} ! -uid $(stat -c %u {EXPORT})"), "")
-        archived_s = json.loads(self.standby.run("gaussha backup list --json"))["archived"]
-        self.assertGreaterEqual(archived_s, backup["ended"], "the archive has the times of the server's clock")
-        self.assert_no_fault_is_found()
-
     def test_nfs_server_goes_away_and_returns(self):
         self.begin()
         primary, term = self.primary, self.term
@@ -137,6 +125,9 @@ class Nfs(StorageCase):
         self.wait_redundant()
         self.assertEqual(sql(self.primary, "select n from wanted"), "107")
         self.assertEqual(self.client.judge()["lost"], 0)
-        self.wait_proven(older)
+        backup = self.wait_proven(older)
         self.wait_findings()
+        self.assertEqual(self.server.run(f"find {EXPORT} ! -uid $(stat -c %u {EXPORT})"), "")
+        archived_s = json.loads(self.standby.run("gaussha backup list --json"))["archived"]
+        self.assertGreaterEqual(archived_s, backup["ended"], "the archive has the times of the server's clock")
         self.assert_no_fault_is_found()

@@ -46,9 +46,6 @@ class OneServer(Case):
         self.assertIn("iTCO_wdt", guest.run(IDENTITIES))
         self.assert_watchdog_resets(guest, "Software Watchdog")
 
-    def test_watchdog_of_pc_is_softdog_after_a_reboot(self):
-        self.assert_watchdog_resets(self.start("prepared", "pc"), "Software Watchdog")
-
     def test_watchdog_i6300esb_is_preferred_to_softdog(self):
         """softdog is loaded after the hardware's driver, as the keeper's unit does it."""
         guest = self.start("package", "i6300esb", ("corosync.service", "pacemaker.service"))

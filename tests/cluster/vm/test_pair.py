@@ -8,7 +8,7 @@ import time
 
 import pytest
 
-from tests.cluster.vm import client, confinement, delivery, network
+from tests.cluster.vm import client, confinement, network
 from tests.cluster.vm.bed import BUILD, DIRECTORY, Case, need_prepared
 from tests.cluster.vm.guest import PATIENCE_S
 
@@ -245,23 +245,16 @@ class Pair(PairCase):
         for node in network.NODES:
             self.assertIn(f"{node}/host.txt", packed)
 
-    def test_firewalld_is_reloaded(self):
-        self.begin()
-        self.assert_undisturbed_by("firewall-cmd --reload")
-        self.assert_only_nodes_reach_pcsd()
-
-    def test_NetworkManager_is_restarted(self):
+    def test_firewalld_is_reloaded_and_NetworkManager_is_restarted(self):
         self.begin()
         self.assert_undisturbed_by(
+            "firewall-cmd --reload",
             f"systemctl restart NetworkManager && nm-online --wait-for-startup --quiet --timeout {PATIENCE_S}")
+        self.assert_only_nodes_reach_pcsd()
 
     def test_ten_stalls_of_the_primary(self):
         self.begin()
         self.assert_survives_stalls(self.primary)
-
-    def test_ten_stalls_of_the_standby(self):
-        self.begin()
-        self.assert_survives_stalls(self.standby)
 
     def test_power_cut_of_the_primary(self):
         self.begin()
@@ -307,13 +300,3 @@ class Pair(PairCase):
         self.assertIsNone(guest.watchdog_fired_at, "the watchdog has ended the shutdown")
         self.assert_nothing_is_lost()
         self.assert_clean_boot(guest)
-
-    def test_upgrade_of_the_package(self):
-        self.begin()
-        keeper = "systemctl show --value --property MainPID gausshad"
-        before = [guest.run(keeper) for guest in self.both()]
-        self.assert_undisturbed_by(f"apt install -y ./{delivery.UPGRADE}")
-        for guest, process in zip(self.both(), before):
-            self.assertIn("+upgrade", guest.run("dpkg-query --show gaussha"))
-            self.assertNotEqual(guest.run(keeper), process, "the old keeper still runs")
-        self.assert_no_fault_is_found()

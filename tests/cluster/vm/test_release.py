@@ -12,6 +12,7 @@ from tests.cluster.vm.storage import MOUNT, StorageCase
 pytestmark = [pytest.mark.release, pytest.mark.alone, pytest.mark.vm]
 
 RELEASE = delivery.last_release()
+KEEPER_PID = "systemctl show --value --property MainPID gausshad"
 # The findings of gaussha check that name what a site of each release owes after its upgrade.
 OWED = {"0.8.0": {"tls_off"}}
 # These findings describe the guests and their gateway, whatever has installed them.
@@ -86,7 +87,9 @@ class Release(StorageCase):
         self.standby.run(f"gaussha backup setup {MOUNT} --keep 2 --yes")
         with self.undisturbed():
             for guest in (self.standby, self.primary):
+                keeper = guest.run(KEEPER_PID)
                 guest.run(f"{delivery.UNPACK} && apt install -y ./{self.bed.package.name}")
+                self.assertNotEqual(guest.run(KEEPER_PID), keeper, "the old keeper still runs")
                 self.wait_redundant()
                 self.client.wait_served()
             self.on_both("gaussha prepare")
