@@ -3,7 +3,7 @@
 import pytest
 
 from tests.cluster.chaos import excuses, report, tally
-from tests.cluster.chaos.run import RUN_S, Chaos, by_seed
+from tests.cluster.chaos.run import Chaos, by_seed
 from tests.cluster.chaos.schedule import Strike
 from tests.harness import speed
 
@@ -53,9 +53,3 @@ def test_four_nodes_recover_in_time_while_one_leaves_and_joins():
     result = play(Chaos(920, SHORT_S, 4, plan=CHANGES, title=", a node leaves and joins"))
     assert [one.error for one in result.faults] == [""] * len(CHANGES)
     assert result.slowest_recovery_s() <= tally.RECOVERY_S
-
-
-@pytest.mark.release
-@pytest.mark.alone
-def test_three_nodes_recover_in_time_during_a_full_run():
-    assert play(by_seed(301, RUN_S, nodes=3)).slowest_recovery_s() <= tally.RECOVERY_S

@@ -2,7 +2,8 @@
 """Commands are interrupted on a real cluster (walk.py).  Typed again, they finish.
 
 A command whose unit test interrupts it at every step needs one interruption here, to show
-that it observes a real half-finished state."""
+that it observes a real half-finished state.  The suites of restores, of settings and of
+changes of nodes interrupt their own commands."""
 import json
 import unittest
 
@@ -10,23 +11,19 @@ import pytest
 
 from tests.harness import database, new_hosts
 from tests.harness.interrupted import CREATE, LONG_S, InterruptedCase
-from tests.harness.new_hosts import COROSYNC_CONF, SECRET_FILE
 from tests.harness.region_case import RegionCase
 from tests.harness.walk import CTRL_C, FAILURE, POWER_CUT, Walk
 from tests.lab import firewalld
-from tests.lab.cluster import INSTALLATION, VIP, address
+from tests.lab.cluster import INSTALLATION, VIP
 
 pytestmark = [pytest.mark.release, pytest.mark.timeout(3600)]
 
 DATADIR = database.DATADIR
 ADOPT = ("gaussha", "adopt", "--vip", f"{VIP}/24", "--apply", "--yes")
 STORAGE = "/run/lab/storage"
-ARCHIVE, RESTORED = "/var/lib/opengauss/archive", f"{DATADIR}.restored"
 
 
 class Once(InterruptedCase, unittest.TestCase):
-    SPARES = 1
-
     def test_a_host_is_prepared(self):
         self.start_hosts(prepared=())
         archive = "/root/openGauss-Server.tar.gz"
@@ -67,51 +64,6 @@ class Once(InterruptedCase, unittest.TestCase):
         self.walk(primary, *ADOPT, way=FAILURE, at="child .*pcs constraint colocation")
         self.assert_whole()
         self.assertEqual(self.stage.postmaster(primary), pid)
-
-    def test_restore(self):
-        self.need_cluster()
-        node = self.stage.need_primary()
-        self.own(node, f"echo 'local replication all trust' >>{DATADIR}/pg_hba.conf; "
-                 f"mkdir -m 700 {ARCHIVE} {RESTORED}; gs_guc reload -D {DATADIR} -c "
-                 f"\"archive_command='/usr/libexec/gaussha/gaussha-archive %p {ARCHIVE}/%f'\" "
-                 f"-c archive_mode=on; gs_basebackup -D {RESTORED} -X stream -c fast "
-                 f"-h {database.SOCKETS} -p {database.PORT}")
-        self.sql(node, "create table after_backup (i int)")
-        target = self.sql(node, "select clock_timestamp()")
-        self.sql(node, "delete from kept")
-        last = self.sql(node, "select pg_walfile_name(pg_switch_wal())" if database.is_double(
-            self.lab) else "select pg_xlogfile_name(pg_switch_xlog())")
-        self.wait(lambda: self.succeeds(node, "test", "-e", f"{ARCHIVE}/{last}"), "it is archived")
-        self.own(node, f"cat >{RESTORED}/recovery.conf <<END\n"
-                 f"restore_command = 'cp {ARCHIVE}/%f %p'\n"
-                 f"recovery_target_time = '{target}'\nEND")
-        self.walk(node, "gaussha", "restore", "--yes", "--timeout", str(LONG_S), RESTORED,
-                  way=POWER_CUT, at="child .*--set-parameter restored",
-                  ready=lambda: self.wait(lambda: self.succeeds(node, "gaussha", "history"),
-                                          "the keeper knows the database"))
-        self.assert_whole()
-
-    def test_replace(self):
-        def wait_primary():
-            self.wait(lambda: self.stage.served() and not self.stage.status().unclean
-                      and "primary n" in self.lab.exec_("n1", "gaussha", "status").stdout,
-                      "a primary serves")
-            self.wait(lambda: all(node.get("peers") for node in self.stage.keeper("n1")["nodes"]
-                                  if node["presence"] == "heard"), "both report their peers")
-        self.need_cluster()
-        self.lose("n3")
-        wait_primary()
-        self.walk("n1", "gaussha", "replace", "n3", "n4", "--addr", address("n4"), "--apply",
-                  "--yes", ready=wait_primary, way=POWER_CUT, at="middle of .*node remove")
-        for node in ("n1", "n2"):
-            self.assertNotRegex(self.on(node, f"cat {COROSYNC_CONF}; corosync-cmapctl nodelist.; "
-                                        "crm_node --list; cibadmin --query -o nodes"), r"\bn3\b")
-        new_hosts.prepare(self.lab, ["n4"])
-        self.on("n1", f"pcs host auth n4 addr={address('n4')} -u hacluster <{SECRET_FILE}; "
-                f"pcs cluster node add n4 addr={address('n4')} --start --enable; "
-                "gaussha tls renew --db db --apply --yes")
-        self.stage.names[2] = "n4"
-        self.assert_whole()
 
     def starts(self):
         return {self.sql(node, "select pg_postmaster_start_time()") for node in self.stage.names}

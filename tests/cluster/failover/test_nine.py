@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""One primary and eight standbys in two cities and three centres: the primary's
-node, or its database alone, is lost again and again, and nobody does anything
-about it."""
+"""One primary and eight standbys in two cities and three centres: nodes are lost,
+and nobody does anything about it.  tests/unit/simulated/test_zones.c goes on until two are left."""
 import time
 
 import pytest
@@ -17,7 +16,6 @@ ZONES = {"az1": ("n1", "n2", "n3", "n4"), "az2": ("n5", "n6", "n7"), "az3": ("n8
 WANTED = {"az1": 1, "az2": 2}   # synchronous standbys, by the zones that are to have any
 CASCADE = "n9"
 REJOIN_ALL_S = 180              # five nodes at once on two cores
-PROGRAM = f"{database.INSTALLATION}/bin/gaussdb"
 
 
 def zone_of(node):
@@ -27,7 +25,6 @@ def zone_of(node):
 class OneAndEight(Bed):
     PAUSE_MS = BUSY_MS
     NODES = 9
-    spoiled = set()             # their databases cannot be started
 
     @classmethod
     def setUpClass(cls):
@@ -50,29 +47,8 @@ class OneAndEight(Bed):
         """As a primary that everything streams from, but for the cascade."""
         for node in self.stage.names:
             self.lab.power_on(node)
-        while self.spoiled:
-            self.mend(next(iter(self.spoiled)))
         self.stage.wait_whole(REJOIN_ALL_S)
         self.wait_copies(self.stage.need_primary())
-
-    def fit(self):
-        """Those that are left with a database that runs."""
-        return [node for node in self.left() if node not in self.spoiled]
-
-    def running(self):
-        """Where Pacemaker has a database, in either role."""
-        status = self.stage.status()
-        return {*status.nodes_of("db", "Promoted"), *status.nodes_of("db", "Unpromoted")}
-
-    def spoil(self, node):
-        """Its database dies, and no start will succeed there."""
-        self.lab.exec_(node, "chmod", "a-x", PROGRAM, check=True)
-        self.spoiled.add(node)
-        self.lab.exec_(node, "kill", "-KILL", self.stage.postmaster(node), check=True)
-
-    def mend(self, node):
-        self.lab.exec_(node, "chmod", "a+x", PROGRAM, check=True)
-        self.spoiled.remove(node)
 
     def synchronous(self, primary):
         """Whom a commit waits for, by zone; None while the rule is changed."""
@@ -88,7 +64,7 @@ class OneAndEight(Bed):
         if found is None:
             return False
         for zone, wanted in WANTED.items():
-            here = [node for node in self.fit() if node in ZONES[zone] and node != primary]
+            here = [node for node in self.left() if node in ZONES[zone] and node != primary]
             names = found.get(zone, [])
             if not set(names) <= set(here) or len(names) != min(wanted, len(here)):
                 return False
@@ -97,14 +73,14 @@ class OneAndEight(Bed):
     def is_fed(self):
         """The cascade streams from a standby."""
         primary = self.stage.served()
-        return CASCADE not in self.fit() or any(
+        return CASCADE not in self.left() or any(
             database.feeds(self.lab, node, CASCADE)
-            for node in self.fit() if node not in (primary, CASCADE))
+            for node in self.left() if node not in (primary, CASCADE))
 
     def wait_copies(self, primary):
         self.lab.wait_until(lambda: self.copies_are_right(primary), 60,
                             f"with {primary} every zone that is to have a copy has it", 0.25)
-        others = [node for node in self.fit() if zone_of(node) in WANTED and node != primary]
+        others = [node for node in self.left() if zone_of(node) in WANTED and node != primary]
         self.assertGreaterEqual(sum(map(len, self.synchronous(primary).values())),
                                 min(2, len(others)))
         self.lab.wait_until(self.is_fed, 60, f"{CASCADE} follows a standby", 0.5)
@@ -128,13 +104,13 @@ class OneAndEight(Bed):
                             60, f"a majority is counted of the {len(self.left())} that are left",
                             0.25)
 
-    def lose_the_primary(self, lose=None):
-        """Its power is cut, or lose(node); the next one serves, with its copies."""
+    def lose_the_primary(self):
+        """Its power is cut; the next one serves, with its copies."""
         self.wait_spare()
         begun, old = now_ms(), self.stage.need_primary()
-        near = [node for node in self.fit() if zone_of(node) == zone_of(old) and node != old]
-        (lose or self.lab.power_off)(old)
-        fault = self.stage.settled(f"{len(self.fit())} of {len(self.left())} left", begun, old,
+        near = [node for node in self.left() if zone_of(node) == zone_of(old) and node != old]
+        self.lab.power_off(old)
+        fault = self.stage.settled(f"{len(self.left())} left", begun, old,
                                    lambda new: new != old)
         self.assertIn(fault.new, near or ZONES["az2"])
         judged = self.assert_nothing_lost(fault)
@@ -143,20 +119,13 @@ class OneAndEight(Bed):
               f"answer, synchronous are {self.synchronous(fault.new)}", flush=True)
 
     @pytest.mark.release
-    def test_the_primarys_database_is_lost_until_two_are_left_and_all_return(self):
-        """Five machines stay; those whose databases never take over are off."""
+    def test_the_primarys_node_is_lost_until_five_are_left_and_all_return(self):
+        """The nodes that never take over are off."""
         for node in ZONES["az3"]:
             self.lab.power_off(node)
         while len(self.left()) > 5:
             self.lose_the_primary()
-        lives = {node: self.lab.pid(node) for node in self.left()}
-        while len(self.fit()) > 2:
-            self.lose_the_primary(self.spoil)
-        self.assertEqual({node: self.lab.pid(node) for node in self.left()}, lives)
         begun, primary = now_ms(), self.stage.need_primary()
-        # A start that fails is tried again after failure-timeout.
-        self.stage.wait(lambda: self.running() == set(self.fit()), 30,
-                        "Pacemaker has two databases running")
         self.all_return()
         fault = self.stage.settled("all return", begun, primary)
         self.assertEqual(fault.new, primary)

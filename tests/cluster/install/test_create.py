@@ -192,24 +192,21 @@ class Create(unittest.TestCase):
                      timeout=CREATE_S)
         return time.monotonic() - self.begun
 
-    def install(self, count, tuned=False):
+    @pytest.mark.smoke
+    def test_a_new_pair_acknowledges_a_write(self):
         """The commands of the install page and no others. Prints how long they take."""
-        self.bare(count, tuned=tuned)
+        self.bare(2, tuned=False)
         with concurrent.futures.ThreadPoolExecutor() as pool:
             making = pool.submit(self.make, *self.lab.nodes())
             written_s = self.write_first(making)
             making.result()
-        print(f"{count} nodes: first write after {written_s:.0f} s, end after "
+        print(f"first write after {written_s:.0f} s, end after "
               f"{time.monotonic() - self.begun:.0f} s, load {os.getloadavg()[0]:.0f}", flush=True)
         self.assert_sound()
         for node in self.lab.nodes():
             self.lab.wait_until(lambda node=node: self.sql(
                 node, "select count(*) from pg_class where relname = 'written'") == "1",
                 30, f"{node} has the table")
-
-    @pytest.mark.smoke
-    def test_a_new_pair_acknowledges_a_write(self):
-        self.install(2)
 
     def answer(self, line):
         done = self.lab.exec_("n1", "gaussha", *shlex.split(line), "--json", timeout=CREATE_S)
@@ -248,11 +245,6 @@ class Create(unittest.TestCase):
         self.assertIn(f"hostssl all all {VIP}/24 sha256", self.answer("hba list")["nodes"][0]["rules"])
         self.assertEqual(self.answer("copy list")["copies"], [])
         self.assertIn("single_link", self.answer("accept")["accepted"])
-
-    @pytest.mark.release
-    @pytest.mark.alone
-    def test_nine_new_hosts_acknowledge_a_write(self):
-        self.install(9, tuned=True)
 
     @pytest.mark.release
     def test_two_hosts_and_the_gateway_after_what_stood_against_it(self):

@@ -3,7 +3,7 @@
 survives the loss of its primary.  Former nodes and their records do no harm.
 
 tests/unit/simulated/test_changes.c has servers from another cluster, and lost nodes that return
-after new ones have got all their ids."""
+after new ones have got all their ids.  test_grow.py has the survivor of a pair."""
 import contextlib
 import re
 import subprocess
@@ -120,6 +120,7 @@ class WayBack(unittest.TestCase):
     def test_a_survivor_that_boots_last_prevails_and_becomes_a_pair(self):
         left, *lost = self.begin(hosts=3, members=3)
         self.survive(left)
+        self.assert_no_advice_to_trust(left, lost[0])
         database.sql(self.lab, left, "create table since_the_loss (n int)")
         self.lab.power_off(left)
         for node in lost:
@@ -193,17 +194,3 @@ class WayBack(unittest.TestCase):
         said = self.says(other, "remove", node, *APPLY)
         undecided.communicate("no\n")
         self.assertIn(f"runs on {one}: wait until it ends", said)
-
-    def test_the_survivor_of_a_pair_takes_the_other_node_back(self):
-        """The survivor was the standby.  The other node keeps its id, and is not prepared again."""
-        lost, left = self.begin(hosts=2, members=2)
-        self.survive(left)
-        self.assert_no_advice_to_trust(left, lost)
-        with self.undisturbed():
-            self.lab.cut(lost)
-            self.lab.power_on(lost)
-            self.on(lost, "sh", "-c", "pcs cluster destroy && systemctl stop gausshad")
-            self.lab.heal(lost)
-            self.add(lost)
-        self.on(lost, "test", "-s", "/var/lib/gaussha/db.record.former")
-        self.assert_failover()

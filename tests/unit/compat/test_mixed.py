@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Clusters that stay of two releases: every fault in every mixture of three nodes,
+"""Clusters that stay of two releases: takeovers, commands,
 fencing by proof, and a pair with its quorum device, under a client that writes."""
 import re
 import unittest
@@ -68,43 +68,6 @@ class OneUpgraded(Case):
             fault = stage.kill_primary() if stage.need_primary() == "n2" else stage.switchover("n2")
             self.judge(fault)
             self.assertNotEqual(stage.versions[fault.new], stage.versions[fault.old])
-
-
-class Faults(Case):
-    def kill(self):
-        self.judge(self.stage.kill_primary())
-        self.stage.wait_whole()
-
-    def switch_over(self):
-        self.judge(self.stage.switchover())
-        self.stage.wait_whole()
-
-    def cut_power(self):
-        fault = self.stage.power_off()
-        self.judge(fault)
-        self.stage.power_on(fault.old)
-
-    def change_next(self, version):
-        """The primary's node is the first to change, and so often both ways."""
-        left = [node for node in self.stage.names if self.stage.versions[node] != version]
-        primary = self.stage.need_primary()
-        self.change(primary if primary in left else left[0], version)
-
-    def go_to(self, version, *mixtures):
-        """Each mixture is a list of faults."""
-        for faults in mixtures:
-            self.change_next(version)
-            for fault in faults:
-                fault()
-            self.stage.wait_one_view()
-        self.change_next(version)
-
-    @pytest.mark.release
-    def test_in_every_mixture_every_fault_is_survived(self):
-        """The way back has the same two mixtures, but the old release reads the files of the new."""
-        every = [self.kill, self.switch_over, self.cut_power]
-        self.go_to(CURRENT, every, every)
-        self.go_to(self.stage.begun_with, [self.kill], [self.cut_power])
 
 
 @pytest.mark.rotating
