@@ -27,14 +27,22 @@ cluster_steps_origin(const struct cluster_tolerance *tolerance)
 		   : _("the default on hardware (--tolerate)");
 }
 
+/*
+ * After each message Corosync passes its token around this often before it lets
+ * it rest. The keepers send many messages, and with the default of 30 Corosync
+ * needs more than twice the CPU time.
+ */
+#define IDLE_ROTATIONS 3
+
 void
 cluster_steps_totem(unsigned tolerance_s, struct plan *plan)
 {
 	struct tolerance_timers timers = tolerance_timers(tolerance_s);
 
 	plan_step_add(plan,
-	    "totem token=%u token_coefficient=0 token_retransmits_before_loss_const=%u consensus=%u",
-	    timers.token_ms, timers.retransmits, timers.consensus_ms);
+	    "totem token=%u token_coefficient=0 token_retransmits_before_loss_const=%u consensus=%u seqno_unchanged_const=%u",
+	    timers.token_ms, timers.retransmits, timers.consensus_ms,
+	    IDLE_ROTATIONS);
 }
 
 void

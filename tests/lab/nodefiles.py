@@ -34,8 +34,7 @@ epoch="1" num_updates="0" admin_epoch="0">
  <status/>
 </cib>
 """
-# How often Corosync passes an idle token around before it holds it.  With the default of 30,
-# each node takes 12 % of a core, and with this value 4 %.
+# As gaussha create sets it: how often Corosync passes an idle token around before it holds it.
 IDLE_ROTATIONS = 3
 # How long the first election waits for other nodes.
 EARLY_ELECTION = {"dc-deadtime": "2s"}

@@ -17,7 +17,7 @@
 #define SETUP(links)                                                           \
 	"transport knet link_mode=active " links                               \
 	"totem token=3000 token_coefficient=0 "                                \
-	"token_retransmits_before_loss_const=10 consensus=7410"
+	"token_retransmits_before_loss_const=10 consensus=7410 seqno_unchanged_const=3"
 
 static struct node_conf conf;
 static struct plan plan;
