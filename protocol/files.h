@@ -51,6 +51,7 @@
 #define RUN_FILE_LOCK           "nodes.lock"
 #define RUN_FILE_PCS            "pcs-version"
 #define RUN_FILE_SOCKET         "keeper.socket"
+#define RUN_FILE_TRIAL          "passed-trial"
 #define RUN_FILE_WATCHDOG       "watchdog"
 #define RUN_PREFIX_CONNECTIONS  "connections-"
 #define RUN_PREFIX_VIP          "vip-"

@@ -60,13 +60,14 @@ update_trial(struct agent_observer *observer, const struct requirements *found,
 {
 	uint32_t now_s = saved_state_now_s();
 	bool is_same = file->stamp == stamp_for(&file->trial, found), is_known;
-	struct defect trial;
+	struct defect trial = { DEFECT_NONE, "" };
 
 	if (is_same && (file->repeat_s == 0 || now_s < file->repeat_s))
 		return;
 	environment_find(observer);
-	is_known = conf_trial_run(
-	    &observer->instance, share_of_time(deadline, TRIAL_MS), &trial);
+	is_known = conf_trial_has_passed(found->stamp) ||
+		   conf_trial_run(&observer->instance,
+		       share_of_time(deadline, TRIAL_MS), &trial);
 	if (is_known || !is_same)
 		file->trial = trial;
 	file->stamp = stamp_for(&file->trial, found);

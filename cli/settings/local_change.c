@@ -173,16 +173,17 @@ examine_settings(const struct local_change *local, const char *text,
 	const struct instance *instance = &local->instance;
 	struct moment deadline = moment_after(moment_now(), TRIAL_MS);
 	int error = owner_file_write(instance, TRIAL_FILE, text, strlen(text));
-	struct defect defect;
+	struct defect defect = { DEFECT_NONE, "" };
 	bool is_known;
 
 	if (error != 0)
 		return why_fail(why, "cannot write in %.300s: %s",
 		    instance->datadir, strerror(-error));
 	is_known =
-	    conf_trial_run_file(instance, TRIAL_FILE, deadline, &defect) &&
 	    requirements_examine_file(
-		instance, TRIAL_FILE, deadline, ret_found);
+		instance, TRIAL_FILE, deadline, ret_found) &&
+	    (conf_trial_has_passed(ret_found->stamp) ||
+		conf_trial_run_file(instance, TRIAL_FILE, deadline, &defect));
 	observe_setting_facts(local, TRIAL_FILE, ret_facts);
 	(void)owner_file_remove(instance, TRIAL_FILE);
 	if (!is_known)
@@ -190,6 +191,8 @@ examine_settings(const struct local_change *local, const char *text,
 		    "gaussdb did not finish its check of the settings: run gaussha check, and try again");
 	if (defect.kind != DEFECT_NONE)
 		ret_found->start = defect;
+	else
+		conf_trial_note_passed(ret_found->stamp);
 	return true;
 }
 

@@ -6,12 +6,15 @@
 #include <strings.h>
 
 #include "gauss/defect.h"
+#include "gauss/files/small_file.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_process.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/own_files.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "protocol/files.h"
 
 /*
  * Returns true for an error after which a running server applies none of the
@@ -152,4 +155,21 @@ conf_trial_run(const struct instance *instance, struct moment deadline,
 	if (ret_defect->kind == DEFECT_START)
 		add_line(instance, ret_defect);
 	return true;
+}
+
+void
+conf_trial_note_passed(uint32_t stamp)
+{
+	(void)own_file_replace(
+	    OWN_DIRECTORY_RUN, RUN_FILE_TRIAL, &stamp, sizeof(stamp));
+}
+
+bool
+conf_trial_has_passed(uint32_t stamp)
+{
+	char bytes[sizeof(stamp) + 1];
+
+	return small_file_read_head(OWN_DIRECTORY_RUN, RUN_FILE_TRIAL, bytes,
+		   sizeof(bytes)) == sizeof(stamp) &&
+	       memcmp(bytes, &stamp, sizeof(stamp)) == 0;
 }

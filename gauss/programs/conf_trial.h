@@ -14,6 +14,7 @@
 #define GAUSS_PROGRAMS_CONF_TRIAL_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 #include "lib/moment.h"
 
@@ -36,6 +37,14 @@ bool conf_trial_run(const struct instance *instance, struct moment deadline,
  */
 bool conf_trial_run_file(const struct instance *instance, const char *name,
     struct moment deadline, struct defect *ret_defect);
+
+/*
+ * Remembers that gaussdb has accepted the settings and programs with this stamp
+ * (struct requirements). So it checks a change once on each node, and not again
+ * when the change is written or when the next monitor sees it.
+ */
+void conf_trial_note_passed(uint32_t stamp);
+bool conf_trial_has_passed(uint32_t stamp);
 
 /*
  * Finds the verdict about the settings in gaussdb's output, and modifies that

@@ -119,6 +119,20 @@ class Set(Commands):
         self.assertEqual(self.queue(), [])
 
     @pytest.mark.rotating
+    def test_the_server_checks_the_same_settings_only_once(self):
+        server, log = "/opt/openGauss/bin/gaussdb", "/tmp/starts"
+        self.on(self.primary, f"""cp {server} {server}.plain; install -m 666 /dev/null {log}
+printf '#!/bin/sh\\necho "$@" >>{log}\\nexec {server}.plain "$@"\\n' | install /dev/stdin {server}.logs
+mount --bind {server}.logs {server}""")
+        self.addCleanup(self.on, self.primary, f"umount {server}")
+        for _ in range(2):
+            self.change("set", "temp_buffers=19MB")
+        self.assertEqual(self.on(self.primary, f"grep -c trial.conf {log}"), "1\n")
+        self.on(self.primary, f"echo 'wrok_mem = 1MB' >>{CONF}")
+        self.addCleanup(self.on, self.primary, f"sed -i /^wrok_mem/d {CONF}")
+        self.assertIn("even without this change", self.change("set", "temp_buffers=19MB", status=1))
+
+    @pytest.mark.rotating
     def test_status_names_the_commands_that_make_nodes_equal(self):
         rule = "host all forgotten 10.6.0.0/16 sha256"
         self.on(self.primary, f"sed -i '1i {rule}' {HBA}")
