@@ -12,7 +12,7 @@ from tests.harness.backups import BACKUP_S, STORAGE
 from tests.harness.restores import UNPACKED, Restoring, text_of
 from tests.harness.story import run_steps
 
-pytestmark = pytest.mark.real
+pytestmark = pytest.mark.release
 
 ROWS = "select count(*) from orders"
 
