@@ -4,6 +4,7 @@ import argparse
 import collections
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -62,6 +63,7 @@ def test_each_case_counts_once_and_a_failure_names_values_and_logs(run, tmp_path
 def test_the_logs_of_a_removed_lab_are_saved_only_after_a_failure(run, tmp_path):
     assert run("""
         import pathlib
+import re
         from tests.harness import database
         from tests.lab.cluster import Lab
         os.environ["LAB_STATE"] = os.path.abspath("state")
@@ -239,9 +241,12 @@ def test_a_wait_returns_the_first_true_value_and_looks_once_after_its_deadline(m
     assert poll(iter([None, "meanwhile"]).__next__, 5) == "meanwhile"
 
 
-def test_the_durations_name_only_files_that_exist():
-    assert [group for _, group in results.durations()
-            if not pathlib.Path(CHECKOUT, group.partition("::")[0]).exists()] == []
+def test_the_durations_name_only_groups_that_exist():
+    def exists(group):
+        file, _, name = group.partition("::")
+        return re.search(rf"(?m)^class {name}\b" if name else r"(?m)^def test_",
+                         pathlib.Path(CHECKOUT, file).read_text(encoding="utf-8"))
+    assert [group for _, group in results.durations() if not exists(group)] == []
 
 
 def test_an_idle_command_has_a_session_of_low_priority_and_ends_with_its_caller():

@@ -80,7 +80,8 @@ def within_budget(config, items, durations):
     keys = [(tier_of(item), results.group_of(item.nodeid)) for item in items]
     sizes = collections.Counter(keys)
     cases = [priced(item, durations.get(key, UNKNOWN_S) / sizes[key])
-             for item, key in zip(items, keys) if not item.get_closest_marker("vm")]
+             for item, key in zip(items, keys)
+             if not item.get_closest_marker("vm") and not item.get_closest_marker("real")]
     chosen = ci_choice.choose_for(config.rootpath, cases, config.option.history, config.option.budget)
     return [item for item in items if item.nodeid in chosen or tier_of(item) is None]
 
