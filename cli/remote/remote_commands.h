@@ -30,6 +30,14 @@ struct unfinished_process {
 	int64_t pid;
 };
 
+/* Returns an enum records_age of cli/setup/former_records.h. */
+extern const struct envelope_command records_age_command;
+extern const struct json_table records_reply_table;
+
+struct records_reply {
+	int64_t age;
+};
+
 /* Tests or writes the declaration of a single gateway. */
 extern const struct envelope_command declare_node_command;
 extern const struct json_table declare_request_table, declare_reply_table;

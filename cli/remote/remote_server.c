@@ -26,6 +26,7 @@ static const struct envelope_command *const commands[] = {
 	&local_sessions_command,
 	&peer_watchdog_command,
 	&pooler_guard_command,
+	&records_age_command,
 	&restore_last_wal_command,
 	&restore_nodes_keep_command,
 	&restore_nodes_survey_command,

@@ -92,6 +92,8 @@ may_begin(struct preparation *it, struct why *why)
 	if (facts->firewall_error.text[0] != '\0')
 		return why_fail(why, "firewalld's rules cannot be read: %s",
 		    facts->firewall_error.text);
+	if (facts->records_error.text[0] != '\0')
+		return why_fail(why, "%s", facts->records_error.text);
 	return (arguments->password_file[0] == '\0' ||
 		   password_read(arguments->password_file, PASSWORD_NEW,
 		       it->password, why)) &&

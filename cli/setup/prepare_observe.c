@@ -3,7 +3,6 @@
 
 #include <ctype.h>
 #include <dlfcn.h>
-#include <glob.h>
 #include <shadow.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -14,15 +13,14 @@
 #include "cli/cluster/corosync_settings.h"
 #include "cli/settings/listening.h"
 #include "cli/setup/decide_prepare.h"
+#include "cli/setup/former_records.h"
 #include "cli/tool.h"
 #include "gauss/instance.h"
 #include "gauss/programs/server_sockets.h"
 #include "lib/firewalld_sets.h"
-#include "lib/own_files.h"
 #include "lib/proc_table.h"
 #include "lib/run.h"
 #include "lib/text.h"
-#include "protocol/files.h"
 
 #define ZONES_MAX (1024 * 1024)
 
@@ -275,7 +273,6 @@ void
 prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 {
 	static struct plan_host local;
-	glob_t records = { 0 };
 
 	memset(ret_facts, 0, sizeof(*ret_facts));
 	ret_facts->is_debian = HOST_HAS("/etc/debian_version");
@@ -292,12 +289,8 @@ prepare_observe(unsigned port, struct prepare_facts *ret_facts)
 	ret_facts->has_password = has_password("hacluster");
 	plan_host_observe("", &local);
 	ret_facts->has_cluster = local.has_cluster;
-	ret_facts->has_former_records =
-	    corosync_file_is_missing() &&
-	    !proc_daemon_runs("corosync", "root") &&
-	    glob(OWN_DIRECTORY_STATE "/*." STATE_SUFFIX_RECORD, 0, NULL,
-		&records) == 0;
-	globfree(&records);
+	(void)former_records_find(
+	    &ret_facts->has_former_records, &ret_facts->records_error);
 	observe_firewall(port, ret_facts);
 	observe_owner(&local, ret_facts);
 }

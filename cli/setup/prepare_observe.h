@@ -54,6 +54,7 @@ struct prepare_facts {
 	 * it has left.
 	 */
 	bool has_former_records;
+	struct why records_error;     /* of former_records_find(), or "" */
 	bool has_cluster;             /* this server is a node of a cluster */
 	bool has_example;             /* corosync.conf is Debian's example */
 	bool has_password;            /* hacluster has a password */

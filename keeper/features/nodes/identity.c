@@ -394,8 +394,7 @@ identity_problem(const struct keeper *keeper, struct why *ret_sentence,
 		    connection_name_of(
 			keeper, identity->members[i].roster.node));
 		why_set(ret_remedy,
-		    "on the node that came from elsewhere, run touch " OWN_DIRECTORY_STATE
-		    "/" STATE_FILE_VOID " && systemctl restart gausshad");
+		    "gaussha prepare   # on both nodes; it changes only the one with the foreign records");
 		return true;
 	}
 	return false;

@@ -194,3 +194,27 @@ class WayBack(unittest.TestCase):
         said = self.says(other, "remove", node, *APPLY)
         undecided.communicate("no\n")
         self.assertIn(f"runs on {one}: wait until it ends", said)
+
+    def restart_after(self, commands):
+        """Neither keeper then remembers a primary, by which they would decide themselves."""
+        self.on("n1", "pcs", "cluster", "stop", "--all")
+        for node, command in commands.items():
+            self.on(node, "sh", "-ec", f"systemctl stop gausshad; cd /var/lib; {command}")
+        self.on("n1", "pcs", "cluster", "start", "--all")
+
+    def test_prepare_sets_aside_only_the_foreign_records(self):
+        self.begin(hosts=2, members=2)
+        # Without its rosters the pair becomes another cluster.
+        self.restart_after({"n1": "rm gaussha/roster", "n2": "cp -a gaussha foreign; rm gaussha/roster"})
+        self.wait_status("n1", "nothing would be lost")
+        # pcs writes the key when it adds a server.
+        self.restart_after({"n1": ":", "n2": "cp -a foreign/. gaussha; touch /etc/corosync/authkey"})
+        for node in self.stage.names:
+            self.wait_status(node, "records of different clusters")
+        self.assertIn("gaussha prepare", self.says("n1", "check", "--local"))
+        self.assertIn("nothing was done: this node's records are the cluster's", self.says("n1", "prepare"))
+        self.on("n2", "gaussha", "prepare")
+        self.on("n2", "test", "-s", "/var/lib/gaussha/db.record.former")
+        self.on("n1", "test", "!", "-e", "/var/lib/gaussha/db.record.former")
+        self.stage.wait_whole()
+        self.wait_status("n1", "nothing would be lost")

@@ -3,6 +3,7 @@
 
 #include "cli/setup/archive.h"
 #include "cli/setup/decide_prepare.h"
+#include "cli/setup/former_records.h"
 #include "cli/setup/plan_print.h"
 #include "tests/unit/check.h"
 
@@ -390,7 +391,31 @@ the_records_of_a_former_cluster_are_set_aside(void)
 	      has_step("restart gausshad"));
 }
 
-CHECK_CASES(the_records_of_a_former_cluster_are_set_aside,
+static void
+only_the_node_with_foreign_records_gives_them_up(void)
+{
+	const enum records_age old = RECORDS_BEFORE_KEY,
+			       used = RECORDS_AFTER_KEY;
+	struct why why;
+
+	for (unsigned i = 0; i < 4 * 4; i++) {
+		enum records_age own = i / 4, other = i % 4;
+
+		CHECK_EQ(decide_former_records(own, &other, 1, &why),
+		    own == old && other == used);
+	}
+	CHECK(!decide_former_records(used, &old, 1, &why));
+	CHECK_HAS(why.text, "this node's records are the cluster's");
+	/* A member whose key was written again looks like the added server. */
+	CHECK(!decide_former_records(
+	    old, (enum records_age[]){ used, old }, 2, &why));
+	CHECK_HAS(why.text, "it is unknown which node");
+	CHECK(decide_former_records(
+	    old, (enum records_age[]){ RECORDS_UNKNOWN, used }, 2, &why));
+}
+
+CHECK_CASES(only_the_node_with_foreign_records_gives_them_up,
+    the_records_of_a_former_cluster_are_set_aside,
     a_server_without_opengauss_is_not_called_ready,
     a_service_that_is_open_to_everybody_is_left_to_the_keeper,
     only_an_installation_for_another_system_is_replaced,

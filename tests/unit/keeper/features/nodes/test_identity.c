@@ -149,6 +149,7 @@ records_of_two_clusters_never_mix(void)
 	CHECK(identity_ignores(&keeper, 1) && !has_ended &&
 	      identity_problem(&keeper, &sentence, &remedy));
 	CHECK_HAS(sentence.text, "records of different clusters");
+	CHECK_HAS(remedy.text, "gaussha prepare");
 	meet_cluster(7, true);
 	CHECK(!identity_ignores(&keeper, 1) && !has_ended);
 	meet_cluster(8, true);
