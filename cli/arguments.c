@@ -203,6 +203,8 @@ static const struct argument_row rows[] = {
 	    FIELD(strict) },
 	{ "--undo", NULL, N_("Shows these findings again."), NULL, FIELD(undo),
 	    .commands = "accept" },
+	{ "--undo", NULL, N_("Reverses the last change, given the same pairs."),
+	    NULL, FIELD(undo), .commands = "readdress" },
 	{ "--local-access", "owner|vip|all",
 	    N_("Limits which users of the nodes can connect."),
 	    N_("owner, vip or all"), FIELD(local_access),

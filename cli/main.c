@@ -213,6 +213,13 @@ static const struct subcommand subcommands[] = {
 	       "a remaining node. Without --apply it only prints its plan. With --yes or\n"
 	       "without a terminal, it adds NEW only if --password-file is given."),
 	    "gaussha replace n3 n4 --addr 10.0.0.14 --apply" },
+	{ "readdress", "OLD=NEW...", "--apply --yes --undo", NULL,
+	    N_("change the addresses of nodes and gateways"), command_readdress,
+	    PURPOSE_OPERATE,
+	    N_("Replaces IP addresses in this node's files of Corosync, openGauss, pcs and\n"
+	       "firewalld, and lists what is left for you. Stop the cluster, and run it as root\n"
+	       "on every node with the same pairs. Without --apply it only prints its plan."),
+	    "gaussha readdress 10.0.0.11=10.1.0.11 10.0.0.12=10.1.0.12 --apply" },
 	{ "upgrade", "[DATABASE]",
 	    "--archive --sha256 --apply --commit --undo --from --yes "
 	    "--timeout --pooler --wait --empty-unlogged",

@@ -56,6 +56,7 @@ int command_rebuild(const struct arguments *arguments);
 int command_add(const struct arguments *arguments);
 int command_remove(const struct arguments *arguments);
 int command_replace(const struct arguments *arguments);
+int command_readdress(const struct arguments *arguments);
 int command_upgrade(const struct arguments *arguments);
 int command_pause(const struct arguments *arguments);
 int command_resume(const struct arguments *arguments);

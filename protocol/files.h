@@ -19,6 +19,7 @@
 #define STATE_FILE_HOSTS               "node-addresses"
 #define STATE_FILE_LEFT_OUT            "left-out"
 #define STATE_FILE_PREPARED            "prepared"
+#define STATE_FILE_READDRESS           "readdress"
 #define STATE_FILE_REMOVAL             "unfinished-remove"
 #define STATE_FILE_RESTRICT_PCSD       "restrict-pcsd"
 #define STATE_FILE_ROSTER              "roster"

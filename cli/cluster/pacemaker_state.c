@@ -184,14 +184,21 @@ pacemaker_parse_standby_nodes(
 	(void)xpath_close(root);
 }
 
+char *
+pacemaker_read_stored(void)
+{
+	char *xml;
+
+	return g_file_get_contents(PACEMAKER_STORED, &xml, NULL, NULL) ? xml
+								       : NULL;
+}
+
 void
 pacemaker_find_stored_standby_nodes(char ret_names[STANDBY_NODES_MAX])
 {
-	g_autofree char *xml = NULL;
-	gsize n;
+	g_autofree char *xml = pacemaker_read_stored();
 
 	ret_names[0] = '\0';
-	if (g_file_get_contents(
-		"/var/lib/pacemaker/cib/cib.xml", &xml, &n, NULL))
-		pacemaker_parse_standby_nodes(xml, n, ret_names);
+	if (xml != NULL)
+		pacemaker_parse_standby_nodes(xml, strlen(xml), ret_names);
 }

@@ -50,6 +50,11 @@ bool pacemaker_find_exit_reason(
 bool pacemaker_parse_exit_reason(const char *text, size_t n,
     const char *resource, const char *node, struct why *ret_reason);
 
+#define PACEMAKER_STORED "/var/lib/pacemaker/cib/cib.xml"
+
+/* Returns the CIB that Pacemaker has stored, for g_free(), or NULL. */
+char *pacemaker_read_stored(void);
+
 #define STANDBY_NODES_MAX 2048
 
 /* Finds the nodes that "pcs node standby" keeps free of resources, in the CIB

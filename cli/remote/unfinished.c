@@ -53,7 +53,8 @@ static const char *const groups[][3] = { { "prepare" },
 	{ "switchover" }, { "restart" }, { "stop", "start" }, { "set" },
 	{ "hba" }, { "add", "remove", "replace" }, { "upgrade" }, { "backup" },
 	{ "tolerate" }, { "region" }, { "promote" }, { "survive" },
-	{ "restore" }, { "copy" }, { "detach", "attach" }, { "other" } };
+	{ "restore" }, { "copy" }, { "detach", "attach" }, { "readdress" },
+	{ "other" } };
 
 #define NGROUPS G_N_ELEMENTS(groups)
 

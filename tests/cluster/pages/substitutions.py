@@ -49,7 +49,7 @@ ROWS = (
      "nobody is there to confirm"),
     (r"^(gaussha quorum declare single)$", r"echo yes | \1",
      "nobody is there to confirm"),
-    (r"^(gaussha (set|hba|tls) .* --apply)$", r"echo yes | \1",
+    (r"^(gaussha (set|hba|tls|readdress) .* --apply|gaussha stop)$", r"echo yes | \1",
      "nobody is there to confirm"),
     (r"^(pcs host auth .* -u hacluster)$", rf"\1 -p {PASSWORD}",
      "the same"),

@@ -8,7 +8,7 @@ import pytest
 from tests.harness import database
 from tests.harness.story import run_steps
 from tests.lab.cluster import Lab, address
-from tests.cluster.pages.reader import COMMAND_S, INSTALL, LOOK_S, PREPARE, SEEN_S, Reader
+from tests.cluster.pages.reader import COMMAND_S, INSTALL, LOOK_S, PREPARE, SEEN_S, Reader, blocks_of
 from tests.cluster.pages.substitutions import PASSWORD
 
 ADDRESSES = "daily-work.md"
@@ -113,13 +113,16 @@ class Acceptance(Pair):
         self.reader.follow_page(INSTALL, "Finish")
 
     def step_move_to_another_network(self):
-        self.reader.follow_page(ADDRESSES, "Change the nodes' addresses")
+        stop, *others = blocks_of(ADDRESSES, "Change the nodes' addresses")
+        self.reader.follow(stop)
         self.lab.exec_("gateway", *"ip address add 10.98.0.1/24 dev eth0".split(), check=True)
         for node in self.reader.names:
             new = address(node).replace("10.99.", "10.98.")
             self.output(node, f"ip -4 address flush dev eth0 && ip address add {new}/24 dev eth0"
-                        " && ip route replace default via 10.98.0.1")
-        self.reader.follow_page(ADDRESSES, "Start with the new addresses")
+                        " && ip route replace default via 10.98.0.1"
+                        r" && sed -i 's/10\.99\.0\./10.98.0./' /etc/hosts")
+        for block in others:
+            self.reader.follow(block)
         self.assertNotIn("single:", self.output("n1", "cat /etc/corosync/corosync.conf"))
 
     def step_change_the_virtual_ip_and_switch_over(self):

@@ -21,7 +21,7 @@ pytestmark = pytest.mark.release
 # The pages whose commands are typed here.
 PAGES = (INSTALL, "clients.md", "daily-work.md", "upgrade.md", "nodes.md", "backups.md")
 # test_life_cycle.py types these sections of daily-work.md.
-NEW_ADDRESSES = ("Change the nodes' addresses", "Start with the new addresses", "Change the virtual IP")
+NEW_ADDRESSES = ("Change the nodes' addresses", "Change the virtual IP")
 # These sections of upgrade.md need a second release, which tests/cluster/upgrade has.
 NEW_RELEASE = ("Upgrade openGauss", "Apply the upgrade", "Commit the upgrade", "Undo the upgrade")
 
