@@ -25,7 +25,7 @@
 #include "keeper/core/sync/syncrep.h"
 #include "keeper/core/view_run.h"
 #include "keeper/features/access/close_order.h"
-#include "keeper/features/cib/agent_reload.h"
+#include "keeper/features/cib/lrm_watch.h"
 #include "keeper/features/cib/monitor_watch.h"
 #include "keeper/features/handover/commit_watch.h"
 #include "keeper/features/handover/double_primary.h"
@@ -185,9 +185,8 @@ struct database {
 	struct wal_test wal_test;
 	struct switchover_choice switchover_choice;
 	struct node_attributes node_attributes;
-	struct agent_reload agent_reload;
 	struct monitor_watch monitor_watch;
-	struct probe_record probe_record;
+	struct lrm_watch lrm_watch;
 	struct start_retry start_retry;
 	struct cause_watch cause_watch;
 	struct result_watch result_watch;

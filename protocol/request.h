@@ -245,7 +245,7 @@ struct request_register {
 	 * promotion score while no keeper answered.
 	 */
 	bool is_anew;
-	bool is_reload;      /* from reload-agent; see agent_reload.h */
+	bool is_reload;      /* only 0.8.0 sets and reads it */
 	bool has_saved_rows; /* the agent keeps rows of unlogged tables */
 	/* The interval of the recurring monitor; 0 for any other action. */
 	uint16_t monitor_s;

@@ -72,8 +72,7 @@ static const struct request_description requests[] = {
 	    "keeps the database's record.",
 	    .answer = NULL },
 	[REQUEST_RELOAD] = { "reload", REQUEST_ROOT_ONLY,
-	    "A reload-agent action begins. Until the agent has registered, "
-	    "keepers must not make Pacemaker compute a new transition.",
+	    "An agent of 0.8.0 begins a reload-agent action. The keeper ignores it.",
 	    .answer = NULL },
 	[REQUEST_GRANT_ASK] = { "grant-ask", REQUEST_ROOT_ONLY,
 	    "Requests the permission to promote this node's database.",

@@ -6,6 +6,7 @@
 #include "agents/opengauss/halt.h"
 #include "agents/opengauss/keeper.h"
 #include "agents/opengauss/observe.h"
+#include "agents/opengauss/origin.h"
 #include "agents/opengauss/release.h"
 #include "agents/opengauss/repairer.h"
 #include "agents/opengauss/saved_state.h"
@@ -14,6 +15,8 @@
 #include "gauss/settings/conf_change.h"
 #include "lib/log.h"
 #include "lib/text.h"
+#include "ocf/lrm_history.h"
+#include "ocf/pacemaker.h"
 #include "protocol/files.h"
 #include "protocol/params.h"
 
@@ -188,6 +191,22 @@ action_stop(const void *params, const struct call *call, struct why *why)
 	return OCF_SUCCESS;
 }
 
+/* Pacemaker stores reload-agent as a start. A failure is only logged, because a
+ * failed action would restart the primary. */
+static void
+keep_promoted(const struct call *call)
+{
+	char node[NODE_NAME_MAX];
+	struct why why = { "" };
+
+	if (!pacemaker_node_name(node, call->deadline, &why) ||
+	    !lrm_history_keep_promoted(
+		call->instance, node, call->deadline, &why))
+		log_warning(
+		    "Pacemaker takes the primary for a standby until its next monitor: %s",
+		    why.text);
+}
+
 /*
  * Sends the resource's changed parameters to the keeper. They are not written
  * to the files of the database.
@@ -204,14 +223,15 @@ action_reload_agent(
 	status = observe_open(&observer, why);
 	if (status != OCF_SUCCESS)
 		return status;
-	keeper_reload(&observer, call->deadline);
 	/*
 	 * End the background repair process, which still has the old
 	 * parameters.
 	 */
 	(void)repairer_dismiss(call->instance, moment_now());
 	observe_database(&observer, call->deadline, &facts);
-	keeper_register(&observer, KEEPER_RELOAD, call->deadline, &facts);
+	if (origin_known_role(&facts) == ROLE_PRIMARY)
+		keep_promoted(call);
+	keeper_register(&observer, KEEPER_USUAL, call->deadline, &facts);
 	/* Only log the problem: the next monitor sends the values again and
 	 * reports it. */
 	if (facts.keeper_problem.text[0] != '\0')

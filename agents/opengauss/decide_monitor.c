@@ -37,9 +37,7 @@ is_being_built(const struct agent_facts *facts)
 /*
  * Returns the monitor's result for a standby that needs a rebuild. While the
  * copy runs, the result is "healthy", because gaussha status shows the rebuild
- * anyway. Pacemaker would clear a degraded result at the next change of
- * parameters, and might then restart the virtual IP
- * (keeper/features/cib/agent_reload.h).
+ * anyway.
  */
 static struct health
 judge_rebuild(const struct agent_facts *facts, struct why *why)

@@ -37,13 +37,10 @@ bool decide_monitor_has_wrong_role(const struct agent_facts *facts);
 
 /*
  * Returns true if the standby that decide_monitor_has_wrong_role() has found
- * must be restarted now. This is not reported as a failure: Pacemaker clears a
- * failure at the next change of parameters, and then recomputes the cluster at
- * a moment when it wrongly regards the primary as a standby
- * (keeper/features/cib/agent_reload.h). The restart waits for the second
- * monitor that finds the standby in the wrong role: the first is part of the
- * transition that changed the parameters, and a failover would have to wait for
- * it.
+ * must be restarted now, which is not reported as a failure. The restart waits
+ * for the second monitor that finds the standby in the wrong role: the first is
+ * part of the transition that changed the parameters, and a failover would have
+ * to wait for it.
  */
 bool decide_monitor_must_change_role(const struct agent_facts *facts);
 

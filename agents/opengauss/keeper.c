@@ -363,7 +363,6 @@ keeper_register(const struct agent_observer *observer,
 		.registers = {
 		    .is_anew = occasion == KEEPER_FORGOTTEN ||
 			       facts->memory.score_withdrawn,
-		    .is_reload = occasion == KEEPER_RELOAD,
 		    .has_saved_rows = facts->has_saved_rows,
 		    .monitor_s = keeper_monitor_interval_s(),
 		    .held = facts->memory.held |
@@ -400,25 +399,6 @@ keeper_register(const struct agent_observer *observer,
 	} else if (origin_known_role(facts) != ROLE_PRIMARY) {
 		withdraw_score(observer->resource, deadline);
 	}
-}
-
-/*
- * Sends a short request of its own ahead of the instance's registration with
- * the keeper, because collecting the data for a registration takes time.
- */
-void
-keeper_reload(const struct agent_observer *observer, struct moment deadline)
-{
-	struct request_registration of = { .port = 0 };
-	struct request request = { .kind = REQUEST_RELOAD,
-		.registration = &of };
-	char node[NODE_NAME_MAX] = "";
-	struct answer answer;
-
-	(void)pacemaker_node_name(node, deadline, NULL);
-	if (COPY_WHOLE(of.node, node))
-		(void)send_request(observer, &request,
-		    share_of_time(deadline, KEEPER_MS), &answer, NULL, 0, NULL);
 }
 
 void

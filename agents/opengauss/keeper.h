@@ -31,11 +31,6 @@ enum keeper_occasion {
 	 * the node attributes of this instance.
 	 */
 	KEEPER_FORGOTTEN,
-	/*
-	 * A reload-agent action, after which Pacemaker forgets for a moment
-	 * that the instance is promoted.
-	 */
-	KEEPER_RELOAD,
 };
 
 /*
@@ -70,11 +65,6 @@ enum server_closure keeper_closure(const struct agent_observer *observer);
  * caller must query the server itself. */
 bool keeper_sees(const struct agent_observer *observer, struct moment deadline,
     struct agent_facts *facts);
-
-/* Announces a reload-agent action, as early as possible. An error is ignored
- * here; the registration that follows reports it. */
-void keeper_reload(
-    const struct agent_observer *observer, struct moment deadline);
 
 /* Announces that the instance is about to be stopped on purpose. If no keeper
  * replies, logs that and sets the promotion score to -INFINITY, as the keeper

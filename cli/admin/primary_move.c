@@ -11,6 +11,7 @@
 #include "cli/check/check_cluster.h"
 #include "cli/check/check_facts.h"
 #include "cli/cluster/inquiry.h"
+#include "cli/cluster/pacemaker_state.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/driver.h"
@@ -320,6 +321,8 @@ primary_move_switchover(const struct selection *selection,
 {
 	const char *to = arguments->to;
 
+	/* A switchover is safe without it, and may be urgent. */
+	(void)pacemaker_correct_history(NULL);
 	if (arguments->npoolers > 0)
 		return switch_behind_pooler(selection, arguments, what, why);
 	return may_request(selection, to, why) &&

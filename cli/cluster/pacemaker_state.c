@@ -12,6 +12,7 @@
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/why.h"
+#include "ocf/lrm_history.h"
 #include "ocf/pacemaker.h"
 #include "ocf/xpath.h"
 
@@ -94,36 +95,11 @@ pacemaker_await_idle(int64_t timeout_ms, struct why *why)
 	return ok;
 }
 
-/*
- * How long the CIB must stay unchanged to count as quiet. This is longer than
- * the time by which a keeper delays the update of a node attribute.
- */
-#define QUIET_MS 3000
-
-/* Polls only the CIB's root element, whose version changes with every
- * update. */
-void
-pacemaker_await_quiet(int64_t timeout_ms)
+bool
+pacemaker_correct_history(struct why *why)
 {
-	static const char *const argv[] = { "cibadmin", "--query", "--xpath",
-		"/cib", "--no-children", NULL };
-	static struct run tool;
-	static char last[RUN_OUTPUT_MAX];
-	const struct moment deadline = driver_deadline(timeout_ms);
-	struct moment changed_at = driver_io.now();
-	struct why why;
-
-	progress_begin("waiting for the nodes to update their attributes");
-	while (tool_run(argv, &tool, &why)) {
-		if (strcmp(last, tool.output) != 0)
-			changed_at = driver_io.now();
-		TEXT_COPY(last, tool.output);
-		if (moment_between_ms(changed_at, driver_io.now()) >=
-			QUIET_MS ||
-		    !driver_again(deadline, POLL_MS))
-			break;
-	}
-	progress_end();
+	return lrm_history_correct(
+	    NULL, moment_after(moment_now(), TOOL_MS), why);
 }
 
 #define QUERY_MS 5000

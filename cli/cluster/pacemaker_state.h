@@ -2,10 +2,6 @@
 /*
  * pacemaker_state.h - reads what Pacemaker is doing: its transitions, failed
  * actions, and nodes in standby.
- *
- * Commands wait for an idle cluster before they change a resource's parameters.
- * During a transition, or with a failed action, Pacemaker may react to a change
- * by moving the virtual IP or the primary.
  */
 #ifndef CLI_CLUSTER_PACEMAKER_STATE_H
 #define CLI_CLUSTER_PACEMAKER_STATE_H
@@ -27,10 +23,11 @@ bool pacemaker_await_no_failure(const char *node, struct why *why);
 /* Waits until Pacemaker has no actions left to run. */
 bool pacemaker_await_idle(int64_t timeout_ms, struct why *why);
 
-/* Waits until the CIB has not changed for some seconds.  The keepers update
- * their attributes only some time after a switchover, and each update starts a
- * transition.  A large cluster may never be quiet, so a timeout is no error. */
-void pacemaker_await_quiet(int64_t timeout_ms);
+/*
+ * Must precede a change of a parameter and a switchover, because the keepers
+ * need some seconds for the same correction: ocf/lrm_history.h.
+ */
+bool pacemaker_correct_history(struct why *why);
 
 /* Returns the XML of crm_mon, valid until the next call, or NULL. */
 const char *pacemaker_read_status(struct why *why);

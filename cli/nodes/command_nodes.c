@@ -127,12 +127,8 @@ run_step(const struct nodes_facts *facts, const struct nodes_plan *plan,
 
 	if (action == NODES_RUN)
 		return plan_apply_step(&plan->script, i, why);
-	/*
-	 * Pacemaker takes the primary for a standby between the reload and the
-	 * next monitor. A change of the CIB in that moment, even the end of
-	 * this command, would restart the address or move the primary. A
-	 * timeout is no error, because the parameter is set.
-	 */
+	/* The next steps need the new value in force. A timeout is no error,
+	 * because the parameter is set. */
 	if (action == NODES_UPDATE) {
 		if (!plan_apply_step(&plan->script, i, why))
 			return false;
@@ -148,9 +144,6 @@ run_step(const struct nodes_facts *facts, const struct nodes_plan *plan,
 	 * enable needs that lock too, but no plan runs it after this step. */
 	if (action == NODES_SET_VOTES)
 		return corosync_change_here(edit_votes, &plan->votes, why);
-	if (action == NODES_AWAIT_NO_FAILURE)
-		return pacemaker_await_no_failure("", why) &&
-		       pacemaker_await_idle(SETTLE_MS, why);
 	return await_keepers(facts, action, why);
 }
 

@@ -436,16 +436,10 @@ plan_device(const struct nodes_facts *facts, struct nodes_plan *plan)
 	    _("Wait until the gateway answers on every node"));
 }
 
-/*
- * Begins a step that changes a resource parameter. That is only safe while
- * Pacemaker is idle and has no failed action, so a wait is added first.
- */
 static void
 begin_update(const struct cib_database *resource, const char *why,
     struct nodes_plan *plan)
 {
-	add_action(plan, NODES_AWAIT_NO_FAILURE,
-	    _("Wait until \"crm_mon -1\" shows no failed action"));
 	plan_step_begin(&plan->script, "pcs resource update %s", resource->name)
 	    ->why = why;
 	plan->actions[plan->script.nsteps - 1] = NODES_UPDATE;

@@ -30,6 +30,7 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/summary.h"
 #include "cli/terminal/table.h"
+#include "cli/tool.h"
 #include "gauss/instance.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/own_files.h"
@@ -523,6 +524,26 @@ describe_takeover(
 	return nfaults == 0;
 }
 
+#define SCORE_MS      15000
+#define SCORE_POLL_MS 250
+
+/*
+ * Waits until the keeper has written the primary's permanent score. A "pcs
+ * resource update" in that moment would restart the database:
+ * doc/developers/processes.md, "A change of a parameter".
+ */
+static void
+await_permanent_score(const char *database)
+{
+	const struct moment deadline = driver_deadline(SCORE_MS);
+	const char *path =
+	    FORMATTED("//nodes//nvpair[@name='master-%s']", database);
+
+	while (!TOOL_RUN(NULL, "cibadmin", "--query", "--xpath", path) &&
+	       driver_again(deadline, SCORE_POLL_MS))
+		;
+}
+
 static bool
 act_takeover(void *state, const struct driver_step *step, struct why *why)
 {
@@ -537,6 +558,7 @@ act_takeover(void *state, const struct driver_step *step, struct why *why)
 		    plan->database);
 		return false;
 	}
+	await_permanent_score(plan->database);
 	plan_warn_cluster_watchdogs(plan->database, stdout);
 	language_print(stdout,
 	    "The cluster manages the database: \"gaussha status\" shows it, \"gaussha adopt --undo\" ends this.\n");

@@ -8,6 +8,7 @@
 
 #include "cli/check/check_host.h"
 #include "cli/check/findings.h"
+#include "cli/cluster/pacemaker_state.h"
 #include "cli/items.h"
 #include "cli/setup/await_database.h"
 #include "cli/setup/plan.h"
@@ -169,6 +170,9 @@ begin_step(const struct plan *plan, const struct plan_step *step,
 
 	if (!plan_format_step(step, it->line))
 		return why_fail(why, "the command is too long");
+	if (g_str_has_prefix(it->line, "pcs resource update ") &&
+	    !pacemaker_correct_history(why))
+		return false;
 	if (step->needs_rules &&
 	    !driver_await(_("waiting for the packet filters of all nodes"),
 		poll_rules, &plan, why))

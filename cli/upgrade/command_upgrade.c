@@ -24,9 +24,8 @@
 /*
  * How long to wait for a node that is not ready before the upgrade is refused.
  */
-#define READY_MS      5000
-#define SETTLE_MS     30000
-#define ATTRIBUTES_MS 12000
+#define READY_MS  5000
+#define SETTLE_MS 30000
 
 #define NEEDS_ROOT "upgrade changes the cluster: run it as root"
 #define UNFINISHED "not finished; remove the cause and run the command again"
@@ -163,8 +162,7 @@ observe(void *context, struct why *why)
 /*
  * Waits until Pacemaker has reloaded the agents after a change of the parameter
  * "upgrade". Until then the agents would start the programs of the previous
- * phase, and another change would disturb the primary. A timeout is not an
- * error, because each step's result is observed.
+ * phase. A timeout is not an error, because each step's result is observed.
  */
 static void
 await_pacemaker(void)
@@ -205,7 +203,8 @@ enter_state(
 	if (!await_no_failure(&cluster->facts, why))
 		return false;
 	await_pacemaker();
-	if (!upgrade_cluster_observe(name, cluster, why))
+	if (!pacemaker_correct_history(why) ||
+	    !upgrade_cluster_observe(name, cluster, why))
 		return false;
 	if (memcmp(&before, &cluster->facts.state, sizeof(before)) != 0)
 		return why_fail(
@@ -444,19 +443,11 @@ advance(struct upgrade_job *job, struct upgrade_state next, struct why *why)
 }
 
 static bool
-restart_and_settle(const struct upgrade_job *job,
+restart_when_idle(const struct upgrade_job *job,
     const struct upgrade_node *node, struct why *why)
 {
 	await_pacemaker();
-	if (!restart_node(job->arguments, node, why))
-		return false;
-	/*
-	 * After the switchover, wait until the keepers have updated their node
-	 * attributes, because the next step changes the parameter "upgrade".
-	 */
-	if (node == job->cluster.facts.primary)
-		pacemaker_await_quiet(ATTRIBUTES_MS);
-	return true;
+	return restart_node(job->arguments, node, why);
 }
 
 static const char *const scripts_titles[UPGRADE_INVALID + 1] = {
@@ -484,8 +475,7 @@ act(void *context, const struct driver_step *step, struct why *why)
 			: _("Leaving the upgrade mode"),
 		    &facts->nodes[step->target], UPGRADE_TASK_MODE, state, why);
 	case ACTION_RESTART:
-		return restart_and_settle(
-		    job, &facts->nodes[step->target], why);
+		return restart_when_idle(job, &facts->nodes[step->target], why);
 	case ACTION_RUN_SCRIPTS:
 		return run_task(cluster, _(scripts_titles[state.phase]),
 		    facts->primary, UPGRADE_TASK_SCRIPTS, state, why);

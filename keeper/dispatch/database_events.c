@@ -193,7 +193,7 @@ static void (*const ticks[])(struct database *database, struct moment now) = {
 	database_report,
 	database_events_publish,
 	monitor_watch_tick,
-	reload_probe_record_tick,
+	lrm_watch_tick,
 	start_retry_tick,
 	alerts_tick,
 };

@@ -159,8 +159,6 @@ own_report_make(const struct database *database, struct report *report)
 			       : 0;
 	report->yields = node_attributes_yields(database, now);
 	report->sick = of->sick[0] != '\0';
-	report->relearning =
-	    agent_reload_is_under_way(&database->agent_reload, now);
 	/* Report a requested rebuild before it begins, because the primary must
 	 * first choose other synchronous standbys; see add_standby() and
 	 * can_acknowledge(). */

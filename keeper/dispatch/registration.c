@@ -235,15 +235,13 @@ registration_accept(struct database *database, const struct request *request,
 	database->ordered_at = MOMENT_UNSET;
 	database->attended_at = now;
 	own_defect_read(database, now);
-	agent_reload_on_registration(
-	    &database->agent_reload, request->registers.is_reload, now);
 	if (request->registers.monitor_s > 0) {
 		monitor_watch_on_monitor(
 		    database, request->registers.monitor_s, now);
 		promotion_run_on_monitor(database);
 		expire_announced_stop(database, now);
 	} else {
-		reload_probe_record_on_action(database, now);
+		lrm_watch_on_action(database, now);
 	}
 	if (must_save)
 		database->keeper->io->registry_save(

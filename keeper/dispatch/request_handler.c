@@ -233,11 +233,9 @@ unregister_database(const struct exchange *exchange)
 }
 
 static void
-begin_reload(const struct exchange *exchange)
+ignore(const struct exchange *exchange)
 {
-	agent_reload_on_registration(
-	    &exchange->database->agent_reload, true, exchange->now);
-	database_report(exchange->database, exchange->now);
+	(void)exchange;
 }
 
 static void
@@ -572,7 +570,7 @@ static const struct request_handler {
 	[REQUEST_REGISTER] = { register_database, OF_NEW_DATABASE },
 	[REQUEST_STAND_DOWN] = { stand_down, OF_DATABASE },
 	[REQUEST_UNREGISTER] = { unregister_database, OF_DATABASE },
-	[REQUEST_RELOAD] = { begin_reload, OF_DATABASE },
+	[REQUEST_RELOAD] = { ignore, OF_DATABASE },
 	[REQUEST_GRANT_ASK] = { ask_for_grant, OF_DATABASE },
 	[REQUEST_GRANT_STATE] = { reply_with_promotion, OF_DATABASE },
 	[REQUEST_GRANT_OVER] = { give_up_grant, OF_DATABASE },

@@ -69,17 +69,8 @@ def test_an_absent_node_must_have_left_the_cluster(stage):
     assert stage.is_whole("n3")
 
 
-RELOADED = crm.Status(NAMES, places=(("db", "Unpromoted", "n1"), ("vip", "Started", "n1")))
-
-
-def test_a_primary_serves_during_a_reload_unless_its_address_stops(stage):
-    stage.status.side_effect = [RELOADED, status_of(*NAMES), RELOADED, crm.Status(NAMES)]
-    assert [stage.served(), stage.served()] == ["n1", None]
-
-
-def test_a_standby_that_keeps_the_address_does_not_serve(stage, monkeypatch):
-    monkeypatch.setattr("tests.harness.stage.RELOAD_S", 0)
-    stage.status.return_value = RELOADED
+def test_a_standby_that_keeps_the_address_does_not_serve(stage):
+    stage.status.return_value = crm.Status(NAMES, places=(("db", "Unpromoted", "n1"), ("vip", "Started", "n1")))
     assert stage.served() is None
 
 

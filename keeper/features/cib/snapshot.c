@@ -55,10 +55,6 @@ on_inotify(void *context)
 	bool is_lost,
 	    is_about_it = keeper->io->cib_watch_read(watch->fd, &is_lost);
 
-	/* Count any event in the directory as a change of the configuration.
-	 * Pacemaker creates a backup first, and replaces cib.xml only later,
-	 * after it has synced the disk. */
-	agent_reload_on_change(&watch->changes, keeper_now(keeper));
 	if (is_lost)
 		cib_watch_stop(keeper);
 	if (is_about_it || is_lost)

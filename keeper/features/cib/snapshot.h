@@ -15,7 +15,6 @@
 
 #include <stdbool.h>
 
-#include "keeper/features/cib/agent_reload.h"
 #include "keeper/features/cib/snapshot_xml.h"
 #include "lib/background_task.h"
 #include "lib/moment.h"
@@ -45,7 +44,6 @@ struct snapshot_read {
 struct cib_watch {
 	bool is_open;
 	int fd;
-	struct agent_reload_changes changes;
 	unsigned count; /* changes with the configuration */
 };
 

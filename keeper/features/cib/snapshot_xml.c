@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "lib/text.h"
+#include "ocf/lrm_history.h"
 #include "ocf/xpath.h"
 #include "protocol/properties.h"
 
@@ -210,8 +211,8 @@ snapshot_parse_cib(
 	if (!list_nodes(document, GATED, "target", &ret_cib->gated))
 		ret_cib->gated.n = 0;
 	is_cib &= list_nodes(document,
-	    "/cib/status/node_state[" SNAPSHOT_PROBE_RECORDS "]", "uname",
-	    &ret_cib->probe_records);
+	    "/cib/status/node_state[" LRM_RELOADED "|" LRM_OBSOLETE "]",
+	    "uname", &ret_cib->wrong_histories);
 	is_cib &= list_nodes(document, "/cib/status/" SNAPSHOT_FALSELY_PENDING,
 	    "id", &ret_cib->falsely_pending);
 	return xpath_close(document) && is_cib;
@@ -242,9 +243,9 @@ snapshot_access(const struct snapshot_cib *cib, const char *database)
 }
 
 bool
-snapshot_has_probe_record(const struct snapshot_cib *cib, const char *node)
+snapshot_has_wrong_history(const struct snapshot_cib *cib, const char *node)
 {
-	return cib != NULL && has_node(&cib->probe_records, node);
+	return cib != NULL && has_node(&cib->wrong_histories, node);
 }
 
 bool

@@ -61,11 +61,8 @@ struct snapshot_cib {
 	bool lacks_databases; /* the CIB has more databases than fit here */
 	unsigned ndatabases;
 	struct snapshot_database databases[SNAPSHOT_DATABASES_MAX];
-	/*
-	 * The nodes whose status has a "last failure" entry that a probe has
-	 * left (SNAPSHOT_PROBE_RECORDS).
-	 */
-	struct nodes probe_records;
+	/* The nodes for which lrm_history_correct() has work. */
+	struct nodes wrong_histories;
 	/*
 	 * The ids of the nodes that are "pending" although they have joined the
 	 * DC (SNAPSHOT_FALSELY_PENDING).
@@ -85,16 +82,6 @@ struct snapshot_cib {
 #define SNAPSHOT_RECIPIENTS                                                    \
 	"/cib/configuration/alerts/alert[contains(@path,'/gaussha-alert')]"    \
 	"/recipient"
-
-/* An XPath, relative to a node_state. It matches the "last failure" entries
- * that probes leave for running resources (agent_reload.h), and no real
- * failures. */
-#define SNAPSHOT_PROBE_RECORDS                                                 \
-	"lrm/lrm_resources/lrm_resource[@provider='gaussha']"                  \
-	"[lrm_rsc_op[@id=concat(../@id,'_last_0')]]"                           \
-	"/lrm_rsc_op[@id=concat(../@id,'_last_failure_0') and "                \
-	"@operation='monitor' and @interval='0' and "                          \
-	"(@rc-code='0' or @rc-code='8' or @rc-code='190' or @rc-code='191')]"
 
 /* An XPath, relative to the status section. It matches nodes that are "pending"
  * although they have joined the DC (stale_nodes.h), but not a node that shuts
@@ -123,7 +110,7 @@ const struct snapshot_access *snapshot_access(
 /* True if the gate alone cannot report the node as fenced. */
 bool snapshot_is_gated(const struct snapshot_cib *cib, const char *node);
 
-bool snapshot_has_probe_record(
+bool snapshot_has_wrong_history(
     const struct snapshot_cib *cib, const char *node);
 
 /* Returns "" if the property is not set, and NULL if that is unknown. */

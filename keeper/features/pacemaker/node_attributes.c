@@ -195,10 +195,8 @@ is_position(enum attribute_kind which)
 #define DEMOTE_MS 15000
 
 /*
- * True if a switchover has begun, and the old primary still runs. After a
- * reload-agent, Pacemaker knows the primary's role only from the recurring
- * monitor, which it cancels before the demote. If a changed attribute aborted
- * the transition at that point, the demote would be skipped.
+ * True if a switchover has begun, and the old primary still runs. A changed
+ * attribute would abort the transition, which delays the switchover.
  */
 static bool
 awaits_demote(const struct switchover *switchover, const struct report *primary,
@@ -221,8 +219,6 @@ has_promoted_itself(const struct database *database, struct moment now)
 		   report->node != database->self && report_is_primary(report));
 }
 
-/* Around a reload-agent on the primary, a changed attribute could make
- * Pacemaker treat the primary as a standby: agent_reload.h. */
 bool
 decide_attribute_update(const struct database *database, struct moment now)
 {
@@ -235,10 +231,7 @@ decide_attribute_update(const struct database *database, struct moment now)
 	if (primary == NULL)
 		return !moment_is_recent(
 		    attributes->primary_at, ATTRIBUTE_FAILOVER_MS, now);
-	return !primary->relearning &&
-	       !awaits_demote(&database->switchover, primary, now) &&
-	       !agent_reload_may_follow(
-		   &database->keeper->snapshot_reader.watch.changes, now);
+	return !awaits_demote(&database->switchover, primary, now);
 }
 
 bool
@@ -255,8 +248,6 @@ decide_attribute_update_score(const struct database *database, enum score score,
 	const struct report *primary = peers_primary(&database->peers, now);
 	bool is_by_hand = has_promoted_itself(database, now);
 
-	if (primary != NULL && primary->relearning && score != SCORE_NONE)
-		return false;
 	/* Pacemaker has just chosen to promote this node, and the score that it
 	 * has is high enough to keep that choice. */
 	if (score == SCORE_PRIMARY && published >= SCORE_READY &&

@@ -119,12 +119,6 @@ decide_start_retry(const struct database *database, bool has_other_candidate,
 
 	if (primary == NULL && has_other_candidate)
 		return false;
-	/* Pacemaker may be running reload-agent on it: agent_reload.h. */
-	if (primary != NULL &&
-	    (primary->relearning ||
-		agent_reload_may_follow(
-		    &database->keeper->snapshot_reader.watch.changes, now)))
-		return false;
 	return retry->took_ms < START_RETRY_SLOW_MS &&
 	       moment_is_due(retry->failed_at, START_RETRY_PAUSE_MS, now) &&
 	       moment_is_due(

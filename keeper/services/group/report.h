@@ -244,12 +244,8 @@ struct report {
 	 * this node has removed its own promotion score; 0: none.
 	 */
 	unsigned yields;
-	bool sick; /* it has a fault that no restart repairs */
-	/*
-	 * Pacemaker is detecting the role of this node's database anew:
-	 * agent_reload.h.
-	 */
-	bool relearning;
+	bool sick;          /* it has a fault that no restart repairs */
+	bool relearning;    /* only 0.8.0 sets and reads it */
 	struct reach reach; /* the gateways that the node reaches */
 	/*
 	 * The node holds the lease, which only a primary or a virtual IP needs.

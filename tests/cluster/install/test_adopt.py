@@ -147,6 +147,7 @@ class Adopt(unittest.TestCase):
             self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assert_serves_on(begun_ms)
         self.stage.wait_whole()
+        self.assertTrue(self.has_permanent_score())
         self.assertEqual(self.stage.served(), "n1")
         self.assertIn('replication_access="nodes ADDRESS', done.stdout)
         self.assertFalse(self.client_reaches_replication())
@@ -170,25 +171,16 @@ class Adopt(unittest.TestCase):
                               "//lrm_rsc_op[@id='vip_last_0' and @operation='start']",
                               check=True).stdout
 
-    def was_reload_aborted(self):
-        """By an attribute that was on its way: doc/developers/limits.md, "Not covered"."""
-        last = "\n".join(self.lab.logs()).rsplit("Initiating reload-agent", 1)[1]
-        return "Transient attribute change" in last.split("(Complete=")[0]
-
     def has_permanent_score(self):
         """pcs would overwrite one that arrives while it runs: doc/developers/processes.md."""
         return "master-db" in self.lab.exec_("n1", "cibadmin", "--query", "--scope", "nodes").stdout
 
     def step_a_parameter_is_changed_without_a_restart(self):
         """Although Pacemaker's probes found the database running."""
-        self.stage.wait(self.has_permanent_score, 60, "the primary has its permanent score")
-        for value in (0, 1, 0):
-            begun_ms, start = now_ms(), self.address_start()
-            self.stage.update_database(f"sync_least={value}")
-            self.assertIn("Initiating reload-agent", "".join(self.lab.logs()))
-            self.assert_serves_on(begun_ms)
-            if not self.was_reload_aborted():
-                break
+        begun_ms, start = now_ms(), self.address_start()
+        self.stage.update_database("sync_least=0")
+        self.assertIn("Initiating reload-agent", "".join(self.lab.logs()))
+        self.assert_serves_on(begun_ms)
         self.assertEqual(self.address_start(), start)
 
     def step_it_is_given_back_running_with_the_settings_it_had(self):

@@ -133,13 +133,6 @@ class Create(unittest.TestCase):
         speed.limit(judged["silence_s"], SILENCE_S, "clients' wait")
         self.assertNotIn(f"{VIP} is no longer on", "".join(self.lab.logs()))
 
-    def wait_attributes(self):
-        """The keepers publish them just after gaussha create has ended. One that is in flight
-        when a parameter changes may restart the address: doc/developers/processes.md."""
-        self.stage.wait(lambda: all(self.lab.attribute(node, name) for node in self.lab.nodes()
-                                    for name in ("db-sync", "db-lsn")),
-                        STATUS_S, "all nodes show their attributes")
-
     def checked(self, node):
         return self.lab.exec_(node, "gaussha", "check", "--local", timeout=CREATE_S).stdout
 
@@ -157,7 +150,6 @@ class Create(unittest.TestCase):
                 for node in self.lab.nodes()))
             begun_ms = self.begin_writing(making)
             making.result()
-        self.wait_attributes()
         self.on("n1", "pcs resource update db disk_warning=81")
         self.stage.wait_pacemaker_idle("n1")
         self.assert_served_since(begun_ms)

@@ -181,8 +181,7 @@ class WayBack(unittest.TestCase):
         self.assert_failover()
 
     def assert_ended_after_the_reload(self, primary):
-        """The end of a command changes the CIB: doc/developers/processes.md says what that costs
-        between the reload and the next monitor."""
+        """The new value is in force when the command ends."""
         log = "\n".join(self.lab.logs([primary]))
         *_, since_change = log.split('name="sync_standbys" value="1"')
         self.assertRegex(since_change, r"(?s)Result of reload-agent operation.*for db on \w+: promoted"

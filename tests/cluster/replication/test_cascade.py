@@ -93,9 +93,6 @@ class OneCascade(Bed):
     @pytest.mark.release
     @pytest.mark.speed
     def test_a_change_of_parameters_leaves_the_primary_its_role_and_its_address(self):
-        # The primary is a standby to Pacemaker while the transition lasts that brings
-        # it the parameters.  What cuts that short is a failed action of before, too:
-        # the restarts of the cascade must leave none.
         promoted, demoted = self.begun("promote"), self.begun("demote")
         begun, shown = now_ms(), self.stage.status().failures
         for _ in range(3):
@@ -107,9 +104,7 @@ class OneCascade(Bed):
         fault = self.stage.settled("parameters", begun, self.primary,
                                    lambda new: new == self.primary)
         self.assertEqual(self.begun("demote"), demoted)
-        # A position that a node was telling just then, every 15 s, cuts it short all
-        # the same: then the address is restarted.  A cause of ours is there each time.
-        self.assertLess(self.begun("promote") - promoted, 2)
+        self.assertEqual(self.begun("promote"), promoted)
         speed.limit(self.assert_nothing_lost(fault)["gap_ms"], 3000, "clients' wait in ms")
 
     @pytest.mark.release

@@ -309,7 +309,7 @@ class Bed:
         self.nodes = []
         self.keeper = Keeper(self.top, launcher)
         for name, text in (("attrd_updater", ATTRD), ("crm_resource", OTHER),
-                           ("crm_node", OTHER)):
+                           ("crm_node", OTHER), ("cibadmin", OTHER)):
             self.program(name, text)
         self.forget()
 

@@ -53,7 +53,7 @@ def test_new_values_reach_the_keeper(bed):
     n1, _ = cluster(bed, 2)
     before = len(bed.keeper.asked(n1))
     expect(n1.agent("reload-agent", sync_least=0), OK)
-    assert bed.keeper.asked(n1)[before:] == ["reload", "register"]
+    assert bed.keeper.asked(n1)[before:] == ["register"]
 
 
 def test_numbers_that_do_not_fit_are_shown_and_harm_nothing(bed):

@@ -23,7 +23,6 @@ from tests import CHECKOUT
 from tests.harness import crm, database, keepers, pairs, readme, saved
 from tests.harness.journal import Follower
 from tests.lab.cluster import Lab, LabError, VIP, address
-from tests.polling import poll
 
 
 WRITER = f"{CHECKOUT}/build/writer"
@@ -32,7 +31,7 @@ QUICK_RETRIES = ("--tcp-limit-ms", "30")
 # What a step can end with when the cluster does not do what it should.
 FAILURES = (LabError, crm.CrmError, readme.ReadmeError, subprocess.TimeoutExpired)
 FAILOVER_S, REJOIN_S, SETTLE_S = 60, 90, 30
-LOOK_S, RELOAD_S = 0.25, 3
+LOOK_S = 0.25
 # The writer's pause after a commit.  The short one costs a fifth of a core, and makes it likely that a
 # fault meets a commit in flight.  The long one is for the suites about commands and findings.
 BUSY_MS, CALM_MS = 5, 25
@@ -179,17 +178,9 @@ class Stage:
         return primaries[0] if len(primaries) == 1 and self.holders_of(status) == primaries else None
 
     def served(self):
-        """The primary, if it is the only one and has the address beside it.
-
-        After a change of a parameter, Pacemaker shows the primary as a standby until its next
-        monitor.  So a status with the address on a standby is read again."""
-        def plausible():
-            status = self.status()
-            standbys = status.nodes_of("db", "Unpromoted")
-            return None if any(node in standbys for node in self.holders_of(status)) else status
+        """The primary, if it is the only one and has the address beside it."""
         try:
-            status = poll(plausible, RELOAD_S, LOOK_S)
-            return self.server_of(status) if status else None
+            return self.server_of(self.status())
         except LabError:
             return None
 

@@ -366,7 +366,7 @@ run_plan(unsigned nsteps)
 			ok = run_step(&plan.script.steps[i]);
 		else if (action == NODES_SET_VOTES)
 			command.file.device_votes = plan.votes;
-		else if (action != NODES_AWAIT_NO_FAILURE)
+		else
 			ok = await_keepers(action);
 	}
 	return ok;

@@ -187,7 +187,7 @@ simulate(struct why *why)
 		return (has("-db-work_mem --delete") ||
 			   has("-db-wal_keep_segments --delete")) &&
 		       set(&host->has_set[has("wal_keep")], false);
-	if (has("--name master-db"))
+	if (has("--name master-db") || has("@name='master-db'"))
 		return true;
 	return has(" vip") ? simulate_address() : simulate_database();
 }

@@ -277,13 +277,6 @@ pacemaker_forget_node(const char *node, struct moment deadline, struct why *why)
 }
 
 bool
-pacemaker_await_no_failure(const char *node, struct why *why)
-{
-	(void)node, (void)why;
-	return true;
-}
-
-bool
 pacemaker_await_idle(int64_t timeout_ms, struct why *why)
 {
 	(void)timeout_ms, (void)why;

@@ -172,12 +172,6 @@ pacemaker_await_no_failure(const char *node, struct why *why)
 	return true;
 }
 
-void
-pacemaker_await_quiet(int64_t timeout_ms)
-{
-	(void)timeout_ms;
-}
-
 bool
 unlogged_tables_check(const char *resource, const char *primary,
     bool is_accepted, bool *ret_has_rows, struct why *why)

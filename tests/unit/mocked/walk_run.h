@@ -6,6 +6,7 @@
 #ifndef TESTS_MOCKED_WALK_RUN_H
 #define TESTS_MOCKED_WALK_RUN_H
 
+#include "cli/cluster/pacemaker_state.h"
 #include "cli/setup/password.h"
 #include "lib/run.h"
 #include "lib/text.h"
@@ -41,12 +42,25 @@ set(bool *flag, bool value)
 	return true;
 }
 
+static bool is_history_correct;
+
+bool
+pacemaker_correct_history(struct why *why)
+{
+	(void)why;
+	return set(&is_history_correct, true);
+}
+
+/* Each change of a running database's parameter must follow a correction. */
 bool
 run(struct run *tool, struct why *why)
 {
 	line[0] = '\0';
 	for (const char *const *word = tool->argv; *word != NULL; word++)
 		(void)TEXT_APPEND(line, "%s ", *word);
+	CHECK(is_history_correct ||
+	      !(has("pcs resource update") || has("-parameter upgrade")));
+	is_history_correct = false;
 	why_set(why, "the host refuses %.400s", line);
 	return simulate(why);
 }

@@ -18,7 +18,7 @@
 #define DEVICE                                                                 \
 	"gaussha quorum enable --gateway 10.0.0.254; " SYNC                    \
 	"pcs cluster enable --all; pcs cluster start --all; wait; "
-#define UPDATE "wait; pcs resource update db "
+#define UPDATE "pcs resource update db "
 
 static struct nodes_facts facts;
 static struct nodes_database *const db = &facts.databases[0];

@@ -266,7 +266,7 @@ has_record(const char *resource, const char *node, const char *operations)
 	    "</lrm_resource></lrm_resources></lrm></node_state><node_state uname='n2'/>",
 	    resource, operations);
 	read_cib(JOINED, "", "", text);
-	return snapshot_has_probe_record(&cib, node);
+	return snapshot_has_wrong_history(&cib, node);
 }
 
 static void
@@ -282,6 +282,43 @@ only_the_record_of_a_probe_that_found_a_running_database_is_listed(void)
 	CHECK(!has_record("db", "n1", LAST));
 	CHECK(!has_record("db", "n2", LAST FAILURE("monitor", "0", "8")));
 	CHECK(!has_record("other", "n1", LAST FAILURE("monitor", "0", "8")));
+}
+
+#define DONE(operation, call)                                                  \
+	"<lrm_rsc_op id='db_last_0' operation='" operation "' call-id='" call  \
+	"' rc-code='0' interval='0'/>"
+#define MONITOR(call, expected, code)                                          \
+	"<lrm_rsc_op id='db_monitor_3000' operation='monitor' call-id='" call  \
+	"' transition-key='8:8:" expected ":u' rc-code='" code                 \
+	"' interval='3000'/>"
+#define PROMOTED "<lrm_rsc_op id='db_promoted_0' call-id='-1' interval='0'/>"
+
+static void
+only_a_start_before_a_promoted_monitor_is_a_reload(void)
+{
+	CHECK(
+	    has_record("db", "n1", DONE("start", "9") MONITOR("10", "8", "8")));
+	CHECK(has_record(
+	    "db", "n1", DONE("start", "9") MONITOR("10", "8", "191")));
+	/* The monitor of a former primary that was restarted. */
+	CHECK(!has_record(
+	    "db", "n1", DONE("start", "10") MONITOR("9", "8", "8")));
+	/* A standby that was promoted by hand. */
+	CHECK(!has_record(
+	    "db", "n1", DONE("start", "9") MONITOR("10", "0", "8")));
+	CHECK(!has_record(
+	    "db", "n1", DONE("start", "9") MONITOR("10", "8", "7")));
+	CHECK(!has_record(
+	    "db", "n1", DONE("promote", "9") MONITOR("10", "8", "8")));
+}
+
+static void
+the_entry_of_a_reload_stays_until_its_start_is_replaced(void)
+{
+	CHECK(!has_record("db", "n1", DONE("monitor", "-1") PROMOTED));
+	CHECK(!has_record("db", "n1", DONE("start", "9") PROMOTED));
+	CHECK(has_record("db", "n1", DONE("promote", "9") PROMOTED));
+	CHECK(has_record("db", "n1", DONE("stop", "9") PROMOTED));
 }
 
 /* As crm_mon of 2.1.5 prints a clone of two instances. */
@@ -374,8 +411,9 @@ a_gate_counts_only_before_a_power_switch(void)
 	CHECK(!snapshot_is_gated(&cib, "n2") && !snapshot_is_gated(&cib, "n3"));
 }
 
-CHECK_CASES(a_gate_counts_only_before_a_power_switch,
-    rules_end_with_the_resource,
+CHECK_CASES(only_a_start_before_a_promoted_monitor_is_a_reload,
+    the_entry_of_a_reload_stays_until_its_start_is_replaced,
+    a_gate_counts_only_before_a_power_switch, rules_end_with_the_resource,
     a_value_that_may_differ_between_nodes_is_unknown,
     a_node_that_has_not_joined_proves_nothing,
     a_database_that_does_not_fit_is_not_absent, another_document_is_no_cib,

@@ -11,7 +11,7 @@
 struct scene {
 	int64_t since_change_ms, since_primary_ms, since_grant_ms;
 	bool has_primary, had_primary, had_grant, another_has_grant;
-	bool is_relearning, reload_may_follow, awaits_demote;
+	bool awaits_demote;
 	bool has_promoted_itself;
 };
 
@@ -22,16 +22,12 @@ knowing(const struct scene *scene)
 
 	know_database();
 	set_has_primary(scene->has_primary && !scene->has_promoted_itself);
-	report_of(1)->relearning = scene->is_relearning;
 	report_of(3)->has_grant = scene->another_has_grant;
 	attributes->changed_at = ago(scene->since_change_ms);
 	if (scene->had_primary)
 		attributes->primary_at = ago(scene->since_primary_ms);
 	if (scene->had_grant)
 		attributes->grant_at = ago(scene->since_grant_ms);
-	if (scene->reload_may_follow)
-		agent_reload_on_change(
-		    &keeper.snapshot_reader.watch.changes, now);
 	if (scene->awaits_demote) {
 		database->switchover.node = 2;
 		database->switchover.asked_at = now;
@@ -89,16 +85,6 @@ a_cluster_that_begins_has_lost_none(void)
 
 	facts.has_primary = facts.had_primary = false;
 	CHECK(decide_attribute_update(knowing(&facts), now));
-}
-
-/* Seen with a change of parameters: the address was restarted. */
-static void
-while_pacemaker_does_not_know_the_primary_s_role_nothing_is_shown(void)
-{
-	struct scene facts = calm;
-
-	facts.is_relearning = true;
-	CHECK(!decide_attribute_update(knowing(&facts), now));
 }
 
 static void
@@ -170,35 +156,6 @@ a_server_that_promoted_itself_is_published_at_once(void)
 	facts.another_has_grant = true;
 	CHECK(!decide_attribute_update_score(
 	    knowing(&facts), SCORE_PRIMARY, SCORE_READY, now));
-}
-
-static void
-during_a_reload_only_a_lost_score_is_published(void)
-{
-	struct scene facts = calm;
-
-	facts.is_relearning = true;
-	CHECK(!decide_attribute_update_score(
-	    knowing(&facts), SCORE_WANTED, SCORE_READY, now));
-	CHECK(!decide_attribute_update_score(
-	    knowing(&facts), SCORE_SICK, SCORE_PRIMARY, now));
-	CHECK(decide_attribute_update_score(
-	    knowing(&facts), SCORE_NONE, SCORE_PRIMARY, now));
-}
-
-static void
-a_changed_configuration_delays_only_what_can_wait(void)
-{
-	struct scene facts = calm;
-
-	facts.reload_may_follow = true;
-	CHECK(!decide_attribute_update(knowing(&facts), now));
-	CHECK(decide_attribute_update_score(
-	    knowing(&facts), SCORE_WANTED, SCORE_READY, now));
-	CHECK(decide_attribute_update_score(
-	    knowing(&facts), SCORE_NONE, SCORE_PRIMARY, now));
-	facts.has_primary = facts.had_primary = false;
-	CHECK(decide_attribute_update(knowing(&facts), now));
 }
 
 static void
@@ -393,16 +350,14 @@ more_standbys_than_an_attribute_holds_are_cut(void)
 
 CHECK_CASES(the_score_of_a_promoted_node_waits_for_its_address,
     a_switchover_is_not_disturbed_before_its_demote,
-    a_changed_configuration_delays_only_what_can_wait,
     a_decisive_score_is_published_at_once,
     the_score_of_an_outbid_new_primary_is_published_at_once,
     no_score_is_published_while_another_node_is_promoted,
     a_server_that_promoted_itself_is_published_at_once,
-    during_a_reload_only_a_lost_score_is_published, what_has_settled_is_shown,
+    what_has_settled_is_shown,
     while_a_lost_primary_is_replaced_nothing_is_shown,
     why_nobody_is_promoted_is_shown_after_ten_seconds,
     a_cluster_that_begins_has_lost_none,
-    while_pacemaker_does_not_know_the_primary_s_role_nothing_is_shown,
     a_standby_shows_its_score_state_term_and_lag,
     what_stands_against_a_promotion_is_shown_in_a_sentence,
     a_primary_has_a_lasting_score_under_the_name_of_the_other,

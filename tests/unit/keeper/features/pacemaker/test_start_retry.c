@@ -16,14 +16,12 @@ retries(int64_t took_ms, int64_t failed_ms, int64_t waited_ms)
 }
 
 static void
-a_failover_and_a_reload_are_not_disturbed(void)
+a_failover_is_not_disturbed(void)
 {
 	CHECK(retries(0, 4000, 4000));
 	CHECK(!decide_start_retry(database, true, now));
 	set_has_primary(true);
 	CHECK(decide_start_retry(database, true, now));
-	agent_reload_on_change(&keeper.snapshot_reader.watch.changes, now);
-	CHECK(!decide_start_retry(database, true, now));
 	set_has_primary(false);
 	CHECK(decide_start_retry(database, false, now));
 }
@@ -77,6 +75,6 @@ beside_a_primary_a_start_delays_only_its_replacement(void)
 
 CHECK_CASES(a_start_delays_only_a_failover_that_can_happen_without_it,
     beside_a_primary_a_start_delays_only_its_replacement,
-    a_failover_and_a_reload_are_not_disturbed,
+    a_failover_is_not_disturbed,
     a_start_is_repeated_after_a_pause_while_clients_wait,
     a_slow_start_is_not_repeated, after_two_minutes_the_failure_stays_visible)
