@@ -127,6 +127,16 @@ judge_votes(const struct forecast_facts *facts, unsigned best)
 	return FORECAST_DATABASE_ONLY;
 }
 
+/* A takeover that may lose commits is announced all the same, as a warning. */
+static bool
+lacks_stream(const struct forecast_facts *facts,
+    const struct promotion_verdict *promotion, unsigned best)
+{
+	return facts->primary != 0 && promotion->limit != LOSS_ALLOWED &&
+	       (facts->nodes[best].is_cut_off ||
+		   facts->nodes[best].is_catching_up);
+}
+
 struct forecast_verdict
 decide_forecast(const struct forecast_facts *facts)
 {
@@ -145,10 +155,12 @@ decide_forecast(const struct forecast_facts *facts)
 	verdict.promotion = decide_promotion(&world);
 	if (verdict.promotion.veto == PROMOTION_SAFE) {
 		verdict.takeover = decide_takeover(&world);
-		verdict.forecast =
-		    is_worse(facts, best) || facts->nodes[best].is_closed
-			? FORECAST_CANNOT_SERVE
-			: judge_votes(facts, best);
+		if (is_worse(facts, best) || facts->nodes[best].is_closed)
+			verdict.forecast = FORECAST_CANNOT_SERVE;
+		else if (lacks_stream(facts, &verdict.promotion, best))
+			verdict.forecast = FORECAST_NO_STREAM;
+		else
+			verdict.forecast = judge_votes(facts, best);
 		heed_requests(facts, &verdict);
 	}
 	return verdict;
@@ -438,6 +450,13 @@ decide_forecast_why(const struct forecast_facts *facts,
 		why_set(ret_why, "%s%s is the best candidate, but %s",
 		    facts->primary == 0 ? "no primary: " : "",
 		    name(verdict->node), ret_why->text);
+		break;
+	case FORECAST_NO_STREAM:
+		why_set(ret_why,
+		    facts->nodes[index_of(facts, verdict->node)].is_cut_off
+			? "%s is the best candidate, but it does not stream from the primary"
+			: "%s is the best candidate, but it is still catching up",
+		    name(verdict->node));
 		break;
 	case FORECAST_NOBODY:
 		explain_no_candidate(facts, verdict, name, ret_why);

@@ -41,6 +41,8 @@ struct forecast_facts {
 		/* Other nodes cannot reach this node's port for clients,
 		 * although they reach that of another node. */
 		bool is_closed;
+		bool is_cut_off; /* it receives no WAL */
+		bool is_catching_up;
 		bool is_replay_paused;
 		struct promotion_obstacles obstacles;
 		uint64_t backlog; /* bytes to replay; 0: none, or unknown */
@@ -69,6 +71,8 @@ enum forecast {
 	 * primary's node fails, too few votes are left. */
 	FORECAST_DATABASE_ONLY,
 	FORECAST_CANNOT_SERVE, /* promoted, but clients would get errors */
+	/* It has all acknowledged commits, but does not stream. */
+	FORECAST_NO_STREAM,
 	FORECAST_NOBODY,
 	/* The node's agent still waits for permission to promote. */
 	FORECAST_HELD_UP,

@@ -44,6 +44,8 @@ find_veto(const struct database *database, const struct promotion_facts *world,
 		return "does not stream from the primary";
 	if (!peers_is_near(peers, report, now))
 		return "is too far behind the primary";
+	if (report->db_state == DB_STATE_CATCHUP)
+		return "is still catching up";
 	if (archive_hold_is_lacking(primary, report))
 		return "lacks WAL that the primary has not archived yet: repair the archive first, see gaussha check";
 	return NULL;

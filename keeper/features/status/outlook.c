@@ -81,6 +81,10 @@ outlook_gather(const struct database *database, struct moment now,
 				     !may_act_alone(database, peer->node, now),
 			.is_closed = port_results_is_worse(
 			    &database->peers, peer->node, PORT_CLIENTS, now),
+			.is_cut_off =
+			    !report->receiving ||
+			    peers_is_cut_off(&database->peers, peer->node, now),
+			.is_catching_up = report->db_state == DB_STATE_CATCHUP,
 			.is_replay_paused = report->survey.is_replay_paused,
 			.obstacles = report->obstacles,
 			.backlog = wal_replay_backlog(&peer->replay),

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The status, a switchover and the scores name the same successor. */
+#include <string.h>
+
 #include "keeper/core/promotion/decide_successor.h"
 #include "keeper/keeper.h"
 #include "lib/text.h"
@@ -196,6 +198,42 @@ a_failed_probe_makes_an_idle_primary_test_the_stream(void)
 	run(filter_the_port_while_idle);
 }
 
+static bool
+is_announced(const char *words)
+{
+	struct request request = { .kind = REQUEST_STATUS };
+	struct answer answer;
+
+	return node_request(cast.primary, &request, &answer) &&
+	       strstr(node_reply(), words) != NULL;
+}
+
+static void
+filter_all_streams_while_idle(void)
+{
+	become_idle();
+	CHECK(is_announced("would take over"));
+	for (unsigned i = 0; i < 2; i++) {
+		cast.standbys[i]->fails_probes = true;
+		cast.standbys[i]->server.lags_until = NEVER;
+	}
+	CHECK(!STAYS(is_announced("would take over"), 12000));
+	CHECK(is_announced("but it does not stream from the primary"));
+	CHECK(is_announced("failover_unsafe"));
+	for (unsigned i = 0; i < 2; i++) {
+		cast.standbys[i]->fails_probes = false;
+		cast.standbys[i]->server.lags_until = 0;
+	}
+	CHECK(AWAIT(is_announced("would take over")));
+	cast.primary->server.is_idle = false;
+}
+
+static void
+without_a_stream_that_works_no_successor_is_announced(void)
+{
+	run(filter_all_streams_while_idle);
+}
+
 static void
 crash_before_the_successor_has_the_last_wal(void)
 {
@@ -224,6 +262,7 @@ CHECK_CASES(the_test_of_a_healthy_stream_takes_a_moment,
     a_switchover_and_its_trial_refuse_a_cut_standby_of_an_idle_primary,
     an_idle_primary_hands_over_to_the_standby_that_gets_its_wal,
     a_failed_probe_makes_an_idle_primary_test_the_stream,
+    without_a_stream_that_works_no_successor_is_announced,
     the_history_says_why_another_node_was_promoted,
     one_of_two_equal_standbys_has_the_highest_score,
     an_open_stream_without_wal_makes_no_successor)

@@ -119,6 +119,21 @@ a_paused_replay_is_reported_with_its_remedy(void)
 }
 
 static void
+only_a_standby_that_streams_would_take_over(void)
+{
+	all_is_well();
+	facts.nodes[0].is_catching_up = true;
+	CHECK(says(FORECAST_NO_STREAM,
+	    "n2 is the best candidate, but it is still catching up"));
+	facts.nodes[0].is_cut_off = true;
+	CHECK(says(FORECAST_NO_STREAM,
+	    "n2 is the best candidate, but it does not stream from the primary"));
+	facts.primary = 0;
+	CHECK(says(FORECAST_TAKES_OVER,
+	    "no primary: n2 may be promoted, nothing would be lost"));
+}
+
+static void
 a_long_replay_of_the_successor_is_reported(void)
 {
 	struct candidate *n2 = &facts.world.candidates[0], *n3 = n2 + 1;
@@ -482,6 +497,7 @@ CHECK_CASES(a_missing_quorum_device_matters_if_its_vote_is_needed,
     of_equals_the_first_takes_over, the_standby_with_more_wal_takes_over,
     of_equals_who_is_in_the_primarys_zone_takes_over,
     a_paused_replay_is_reported_with_its_remedy,
+    only_a_standby_that_streams_would_take_over,
     a_long_replay_of_the_successor_is_reported,
     the_replay_of_another_standby_is_reported_if_it_is_needed,
     a_candidate_yields_only_if_commits_then_return_sooner,

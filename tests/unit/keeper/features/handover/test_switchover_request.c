@@ -60,6 +60,8 @@ each_obstacle_is_named(void)
 	report_of(2)->lsn.bytes = 9 * WAL_ARCHIVE_FILE_BYTES;
 	CHECK(
 	    refused(&world, "n2 lacks WAL that the primary has not archived"));
+	report_of(2)->db_state = DB_STATE_CATCHUP;
+	CHECK(refused(&world, "n2 is still catching up"));
 	report_of(1)->lsn.bytes = 999 * WAL_ARCHIVE_FILE_BYTES;
 	CHECK(refused(&world, "n2 is too far behind the primary"));
 	report_of(2)->receiving = false;
