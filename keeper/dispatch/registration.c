@@ -239,6 +239,7 @@ registration_accept(struct database *database, const struct request *request,
 		monitor_watch_on_monitor(
 		    database, request->registers.monitor_s, now);
 		promotion_run_on_monitor(database);
+		incumbent_on_monitor(database, now);
 		expire_announced_stop(database, now);
 	} else {
 		lrm_watch_on_action(database, now);

@@ -262,16 +262,21 @@ refuses_early(const struct database *database, struct moment now)
 }
 
 /*
- * Returns true if a failed attempt to refuse the old primary must be repeated,
- * because a candidate waits for the refusal or is expected to.
+ * Returns true if the standby must try again to refuse the old primary, because
+ * a candidate waits for the refusal or is expected to. Either the last attempt
+ * has failed, or this standby did not run yet when the request was answered.
  */
 static bool
 must_try_again(const struct database *database, struct moment now)
 {
 	struct moment failed_at = database->upstream.failed_at;
 
+	if (!observer_sees_standby(database))
+		return false;
+	if (!moment_is_set(failed_at))
+		return !database->observer.seen.is_refusing &&
+		       facts_of(database).asked_in_view != 0;
 	return moment_is_due(failed_at, REFUSE_AGAIN_MS, now) &&
-	       observer_sees_standby(database) &&
 	       (facts_of(database).asked_in_view != 0 ||
 		   refuses_early(database, now));
 }

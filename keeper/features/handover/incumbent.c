@@ -15,8 +15,9 @@
 #define AGAIN_MS 500
 /*
  * A primary that the record does not name counts as promoted by hand only after
- * this time. Meanwhile the history may arrive from the other nodes and show
- * that the keepers had allowed its promotion.
+ * this time, from the monitor that has shown its role to Pacemaker. Meanwhile
+ * the history may arrive from the other nodes and show that the keepers had
+ * allowed its promotion.
  */
 #define USURPS_MS 5000
 
@@ -112,12 +113,19 @@ incumbent_is_usurper(const struct database *database, struct moment now)
 }
 
 void
+incumbent_on_monitor(struct database *database, struct moment now)
+{
+	(void)moment_lasted_ms(
+	    &database->incumbent.usurps_since, usurps(database), now);
+}
+
+void
 incumbent_tick(struct database *database, struct moment now)
 {
 	const struct promotion_run *run = &database->promotion_run;
 
-	(void)moment_lasted_ms(
-	    &database->incumbent.usurps_since, usurps(database), now);
+	if (!usurps(database))
+		database->incumbent.usurps_since = MOMENT_UNSET;
 	if (!database->is_registered ||
 	    (!is_unrecorded(database) && !is_forgotten(database)) ||
 	    !observer_sees_primary(database)) {

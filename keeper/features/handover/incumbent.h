@@ -9,9 +9,10 @@
  * answer, and none may have later WAL. From its registration until the grant,
  * the database acknowledges no commits.
  *
- * A server that was promoted by hand in place of the recorded primary gets no
- * grant. Pacemaker accepts its role if the resource was unmanaged then, so it
- * must lose its score to be demoted.
+ * The keeper requests no grant for a server that was promoted by hand in place
+ * of the recorded primary. Until a monitor has shown its role, Pacemaker may
+ * still promote it. Afterwards it must lose its score to be demoted, because
+ * Pacemaker accepts its role if the resource was unmanaged.
  */
 #ifndef KEEPER_FEATURES_HANDOVER_INCUMBENT_H
 #define KEEPER_FEATURES_HANDOVER_INCUMBENT_H
@@ -28,13 +29,14 @@ struct incumbent {
 	 * is the term of the standbys that stream from it; 0: unknown. */
 	uint64_t term;
 	/*
-	 * Since when this server has run as a primary although the record names
-	 * another node; unset if it does not.
+	 * When a monitor first found this server as a primary although the
+	 * record names another node; unset if it is no such primary.
 	 */
 	struct moment usurps_since;
 };
 
 void incumbent_tick(struct database *database, struct moment now);
+void incumbent_on_monitor(struct database *database, struct moment now);
 
 /* True if this server has run as a primary for some seconds although the record
  * names another node. */

@@ -51,6 +51,23 @@ somebody_promotes_itself(const struct database *database, struct moment now)
 		    report->db_state == DB_STATE_PROMOTING));
 }
 
+/*
+ * True if this standby is promoting itself, and the old primary has given up
+ * its role. It then gets the score of a requested switchover, because Pacemaker
+ * may be about to promote another node.
+ */
+static bool
+takes_over_by_hand(const struct database *database, struct moment now)
+{
+	const struct report *own = &database->own;
+	const struct report *old = peers_find(&database->peers,
+	    view_last_record(&database->view)->primary.node, now);
+
+	return own->db_state == DB_STATE_PROMOTING && !own->has_grant &&
+	       !own->cascaded && old != NULL && !old->died &&
+	       (!old->running || (old->answered && !report_is_primary(old)));
+}
+
 static bool
 is_later(const struct report *a, const struct report *b)
 {
@@ -191,6 +208,7 @@ score_facts_gather(const struct database *database, struct moment now,
 {
 	const struct observer *observer = &database->observer;
 	const struct server_state *state = &observer->seen.state;
+	const bool is_by_hand = takes_over_by_hand(database, now);
 
 	*ret_facts = (struct score_facts){
 		.is_checked = observer->is_found,
@@ -208,7 +226,7 @@ score_facts_gather(const struct database *database, struct moment now,
 			       state->db_state == DB_STATE_BUILDING ||
 			       db_detail_needs_build(state->detail),
 		.stands_down = observer->is_standing_down,
-		.is_wanted = switchover_is_for_us(database, now),
+		.is_wanted = is_by_hand || switchover_is_for_us(database, now),
 		.is_forced = switchover_forces_us(database, now),
 		.is_reviving = database->restart_in_place.is_under_way,
 		.others_yield = database->restart_in_place.others_yield,
@@ -225,7 +243,7 @@ score_facts_gather(const struct database *database, struct moment now,
 	};
 	simulate(database, now, &ret_facts->world);
 	ret_facts->is_unsettled =
-	    !ret_facts->world.has_primary &&
+	    !ret_facts->world.has_primary && !is_by_hand &&
 	    is_unsettled(database, &ret_facts->world, now);
 }
 

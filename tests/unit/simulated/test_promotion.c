@@ -62,6 +62,84 @@ a_standby_that_was_promoted_by_hand_is_demoted(void)
 	script_run(&config, promote_by_hand);
 }
 
+/* The times within a gs_ctl switchover. */
+static struct by_hand {
+	int64_t promotion_ms; /* of the chosen server */
+	int64_t pacemaker_ms; /* until Pacemaker acts */
+	/* When Pacemaker restarts the old primary. */
+	int64_t recovery_ms, search_ms;
+} by_hand;
+
+/*
+ * Both servers change their roles within their processes. The chosen standby is
+ * not the successor. Pacemaker restarts the old primary after its monitor, and
+ * promotes the new one before a monitor has reported its role.
+ */
+static void
+switch_over_by_hand(void)
+{
+	struct node *old = cast.primary, *chosen = cast.standbys[1];
+	const pid_t pid = chosen->server.pid;
+
+	CHECK(STAYS(script_serves(old), REPORTED_MS));
+	old->server.is_idle = true;
+	CHECK(AWAIT(chosen->server.wal.end == old->server.wal.end));
+	old->server.role = ROLE_STANDBY;
+	old->server.is_idle = false;
+	old->server.recovery_ms = by_hand.recovery_ms;
+	old->resource.monitor_at = world.now;
+	chosen->resource.monitor_at = NEVER;
+	chosen->server.promoted_at = NEVER;
+	world.unscheduled = by_hand.pacemaker_ms > 0 ? ~0U : 0;
+	if (STAYS(chosen->server.promoted_at == NEVER, by_hand.promotion_ms)) {
+		chosen->server.promoted_at = 0;
+		chosen->server.source = NULL;
+		chosen->server.role = ROLE_PRIMARY;
+	}
+	world_pass(by_hand.pacemaker_ms);
+	world.unscheduled = 0;
+	CHECK(AWAIT(old->server.pid != cast.pid));
+	old->finds_server_at = world.now + by_hand.search_ms;
+	CHECK(AWAIT(script_standby_serves() || chosen->server.pid != pid));
+	CHECK(script_serves(chosen));
+	CHECK_EQ(chosen->server.pid, pid);
+}
+
+static void
+run_by_hand(struct by_hand times)
+{
+	struct sim_config config = world_usual_config();
+
+	by_hand = times;
+	script_run(&config, switch_over_by_hand);
+}
+
+static void
+a_switchover_by_hand_survives_a_slow_promotion(void)
+{
+	for (int64_t ms = 100; ms < 10000; ms *= 2)
+		run_by_hand((struct by_hand){ .promotion_ms = ms });
+}
+
+static void
+a_switchover_by_hand_survives_a_slow_pacemaker(void)
+{
+	run_by_hand((struct by_hand){ .pacemaker_ms = 8000 });
+}
+
+static void
+a_switchover_by_hand_waits_for_the_old_primary_to_start(void)
+{
+	run_by_hand((struct by_hand){ .recovery_ms = 4000 });
+}
+
+static void
+a_switchover_by_hand_waits_for_a_keeper_to_find_its_server(void)
+{
+	for (int64_t ms = 200; ms <= 3000; ms += 400)
+		run_by_hand((struct by_hand){ .search_ms = ms });
+}
+
 static bool
 standbys_await(uint32_t node)
 {
@@ -448,6 +526,10 @@ CHECK_CASES(old_commits_wait_until_a_standby_has_the_new_term,
     a_restarted_keeper_gives_up_an_unused_grant,
     a_slow_promotion_keeps_its_score_until_the_address_is_up,
     a_standby_that_was_promoted_by_hand_is_demoted,
+    a_switchover_by_hand_survives_a_slow_promotion,
+    a_switchover_by_hand_survives_a_slow_pacemaker,
+    a_switchover_by_hand_waits_for_the_old_primary_to_start,
+    a_switchover_by_hand_waits_for_a_keeper_to_find_its_server,
     a_crash_at_any_step_loses_no_commit_and_resets_no_node,
     a_primary_that_acknowledged_alone_is_awaited_until_it_is_promoted,
     a_primary_that_a_standby_can_replace_is_never_awaited)
