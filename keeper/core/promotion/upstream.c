@@ -494,7 +494,8 @@ connect_in_region(struct database *database, struct moment now)
  * it.
  *
  * The keeper tries this once in each run of the server. If the standby stays
- * cascaded, the agent restarts the server.
+ * cascaded, the agent restarts the server. So a server that demands a rebuild
+ * stays cascaded: only a restart makes it compare its WAL with a primary's.
  */
 static void
 lift_cascade(struct database *database, struct moment now)
@@ -506,6 +507,7 @@ lift_cascade(struct database *database, struct moment now)
 	if (!region_state_is_on(database) ||
 	    view_record(&database->view) == NULL || !observer_sees(database) ||
 	    !is_cascade(database) ||
+	    db_detail_needs_build(database->observer.seen.state.detail) ||
 	    region_state_role(database) != ROLE_STANDBY ||
 	    database->upstream.lifted_run == run ||
 	    observer_ask(database, &request, FOLLOW_MS, now) == 0)

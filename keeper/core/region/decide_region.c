@@ -284,15 +284,40 @@ decide_region_has_led(const struct region *own, uint64_t term)
 }
 
 static bool
-is_better(const struct region_node *a, const struct region_node *b)
+is_later(const struct region_node *a, const struct region_node *b)
 {
-	if (a->must_be_built != b->must_be_built)
-		return b->must_be_built;
-	if (a->is_last != b->is_last)
-		return b->is_last;
 	if (a->position.term != b->position.term)
 		return a->position.term > b->position.term;
 	return lsn_cmp(a->position.lsn, b->position.lsn) > 0;
+}
+
+static bool
+is_usable(const struct region_node *node, const struct region_node nodes[],
+    unsigned n)
+{
+	if (!node->must_be_built)
+		return true;
+	for (unsigned i = 0; i < n; i++)
+		if (!nodes[i].must_be_built && is_later(&nodes[i], node))
+			return false;
+	return node->may_be_ahead;
+}
+
+/*
+ * The WAL of an offer counts more than is_last, because the other nodes can get
+ * it only from the leader. One of them then becomes the leader.
+ */
+static bool
+is_better(const struct region_node *a, const struct region_node *b,
+    const struct region_node nodes[], unsigned n)
+{
+	if (is_usable(a, nodes, n) != is_usable(b, nodes, n))
+		return is_usable(a, nodes, n);
+	if (a->has_offered_wal != b->has_offered_wal)
+		return a->has_offered_wal;
+	if (a->is_last != b->is_last)
+		return b->is_last;
+	return is_later(a, b);
 }
 
 uint32_t
@@ -303,8 +328,8 @@ decide_region_leader(
 
 	for (unsigned i = 1; i < n; i++)
 		if (nodes[i].node == present
-			? !is_better(&nodes[best], &nodes[i])
-			: is_better(&nodes[i], &nodes[best]))
+			? !is_better(&nodes[best], &nodes[i], nodes, n)
+			: is_better(&nodes[i], &nodes[best], nodes, n))
 			best = i;
 	return n == 0 ? 0 : nodes[best].node;
 }

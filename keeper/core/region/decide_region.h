@@ -172,6 +172,12 @@ struct region_node {
 	uint32_t node;
 	bool must_be_built;
 	/*
+	 * must_be_built may only mean that the node has more WAL than the
+	 * leader to which it connected. A restart ends that state.
+	 */
+	bool may_be_ahead;
+	bool has_offered_wal; /* all WAL of the other region's offer */
+	/*
 	 * The node is chosen only if no other can be: the resource parameter
 	 * "never_promoted" lists it, or its replay is delayed.
 	 */

@@ -49,6 +49,9 @@
  */
 #define SWITCH_LAG_BYTES (INT64_C(64) * 1024 * 1024)
 
+#define SHARED_NAME                                                            \
+	"a node has the same application_name as one in the other region: see gaussha check"
+
 static void
 record_region(struct database *database, const struct region *region)
 {
@@ -116,26 +119,66 @@ note_change(
 	state->view = record->view;
 }
 
+/*
+ * openGauss demands a rebuild of a cascaded standby that has more WAL than its
+ * leader. While the other region has no primary, the leader cannot catch up,
+ * and that standby may be the only node with the last commits.
+ */
+static bool
+may_be_ahead(const struct region_facts *facts, const struct report *report)
+{
+	return !decide_region_other_serves(facts) &&
+	       facts->own.stance != REGION_RETURNS &&
+	       report->role == ROLE_CASCADE_STANDBY &&
+	       report->detail == DETAIL_WAL_SEGMENT_REMOVED &&
+	       !report->building &&
+	       !decide_defect_prevents_start(report->defect.kind);
+}
+
+/*
+ * True if the other region's primary would take this node's acknowledgements
+ * for those of its own standby with the same application_name.
+ */
+static bool
+is_namesake(const struct database *database, const struct report *report,
+    struct moment now)
+{
+	const struct region_facts facts = region_state_facts(database, now);
+
+	return decide_region_other_serves(&facts) &&
+	       region_notice_names(
+		   &database->region.other, report->application_name);
+}
+
 static uint32_t
 choose_leader(
     const struct database *database, uint32_t leader, struct moment now)
 {
 	const struct peers *peers = &database->peers;
+	const struct region_facts facts = region_state_facts(database, now);
+	const struct position offer = { facts.other.offer_term,
+		facts.other.offer_lsn };
 	struct region_node nodes[PARTITION_NODES_MAX];
 	unsigned n = 0;
 
 	PEERS_EACH_REPORTING (report, peers, now) {
+		const struct position position = { report->term, report->lsn };
+
 		if (!report->running || !report->answered ||
+		    is_namesake(database, report, now) ||
 		    (report->cascaded &&
 			(report->region & REPORT_REGION_CASCADE) == 0))
 			continue;
 		nodes[n++] = (struct region_node){ report->node,
 			report_must_be_built(report),
+			may_be_ahead(&facts, report),
+			decide_region_gate(&facts) == REGION_GATE_OFFERED &&
+			    decide_region_has(&position, &offer),
 			promotion_facts_is_last(database, report) ||
 			    decide_defect_harms_clients(report->defect.kind) ||
 			    (report->preferences & PREFERENCE_NEVER_PROMOTED) !=
 				0,
-			{ report->term, report->lsn } };
+			position };
 	}
 	return decide_region_leader(nodes, n, leader);
 }
@@ -156,7 +199,8 @@ leader_stays(const struct database *database, const struct region *own,
 	if (report == NULL || !report->has_database)
 		return own->leader != 0 &&
 		       moment_between_ms(state->led_at, now) < LEADER_MS;
-	if (moment_between_ms(state->led_at, now) >= STARTING_MS)
+	if (moment_between_ms(state->led_at, now) >= STARTING_MS ||
+	    is_namesake(database, report, now))
 		return false;
 	if (moment_between_ms(state->served_at, now) < UNSERVED_MS ||
 	    database->switchover.node != 0 || region_state_is_busy(database))
@@ -478,6 +522,9 @@ begin_switch(struct database *database, struct moment now)
 
 	if (veto != NULL)
 		return veto;
+	/* During a switch, all nodes of the other region stream from here. */
+	if (region_state_namesake(database, now) != NULL)
+		return SHARED_NAME;
 	if (database->switchover.node != 0)
 		return "a switchover is under way";
 	if (region_lag_bytes(&database->region.lag) > SWITCH_LAG_BYTES)
@@ -505,7 +552,7 @@ begin_following(struct database *database, bool only_asks, struct moment now)
 	if (veto != NULL)
 		return veto;
 	if (region_state_namesake(database, now) != NULL)
-		return "a node has the same application_name as one in the other region: see gaussha check";
+		return SHARED_NAME;
 	if (!only_asks && facts.own.stance != REGION_RETURNS)
 		record_region(database, &next);
 	return NULL;

@@ -374,6 +374,26 @@ class Switch(TwoRegions):
             self.lab.heal()
             self.assertIn(old, self.come_back(lost))
 
+    @pytest.mark.release
+    def test_a_leader_that_returns_as_a_cascade_brings_its_commits_to_a_takeover(self):
+        lost, heir, old = self.first, self.second, self.head(self.second)
+        others = set(self.stage.nodes[heir]) - {old}
+        mark = str(int(self.assert_row_arrives()) + 1)
+        self.lab.split(others, [old, *self.stage.nodes[lost]], net="service")
+        database.sql(self.lab, self.head(lost), f"insert into mark values ({mark})")
+        self.stage.wait(lambda: self.last_mark(old) == mark, 30, "only the leader has the row")
+        self.stage.off(lost)
+        self.lab.exec_(old, "pcs", "node", "standby", check=True)
+        self.stage.wait(lambda: self.head(heir) in others, 60, "another leader")
+        self.lab.heal()
+        self.lab.exec_(old, "pcs", "node", "unstandby", check=True)
+        self.stage.wait(lambda: self.head(heir) == old and self.stage.gaussha(
+            heir, "region", "takeover", "--dry-run").returncode == 0, 90, f"{old} can take over")
+        self.take_over(heir)
+        self.assertEqual(self.last_mark(self.head(heir)), mark)
+        self.stage.boot(lost)
+        self.come_back(lost)
+
     @pytest.mark.speed
     @pytest.mark.release
     def test_data_that_cannot_be_kept_is_overwritten_only_on_request(self):

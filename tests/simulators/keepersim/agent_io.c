@@ -111,6 +111,7 @@ agent_register(struct node *node, struct agent_facts *facts)
 		    .monitor = facts->monitor } };
 
 	fill_registration(node, &of);
+	of.preferences = node->preferences;
 	of.wants_build = decide_repair_is_wanted(facts);
 	if (facts->is_sick)
 		strcpy(of.sick, "its start or its disk fails");

@@ -293,7 +293,9 @@ try_source(struct node *node, struct node *source)
 	struct server *server = &node->server;
 	const struct wal *wal = &server->wal;
 
-	if (!may_serve(source, node) || !reaches_port(node, source) ||
+	/* A server that demands a rebuild tries no source until its restart. */
+	if (server->problem != DETAIL_UNKNOWN || !may_serve(source, node) ||
+	    !reaches_port(node, source) ||
 	    (server->following == FOLLOWING_ONE && server->followed != source))
 		return;
 	if (source->server.wal.system != wal->system) {
@@ -304,7 +306,6 @@ try_source(struct node *node, struct node *source)
 		server->problem = DETAIL_WAL_SEGMENT_REMOVED;
 	} else {
 		world_trace(node, "the server streams from %s", source->name);
-		server->problem = DETAIL_UNKNOWN;
 		server->source = source;
 		server->source_pid = source->server.pid;
 		server->received_at = world.now;

@@ -307,6 +307,7 @@ struct node {
 	} watchdog;
 	/* On its disk: the regions' key, DATABASE.signed, and replconninfo. */
 	bool lacks_region_key, has_region_mark, has_other_region;
+	uint8_t preferences; /* from the resource's parameters */
 	/* The results of tasks. */
 	struct region_key region_key;
 	enum thread_activity activity;

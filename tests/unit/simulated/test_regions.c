@@ -942,7 +942,150 @@ a_cascade_with_wal_that_its_leader_cannot_get_becomes_the_leader(void)
 	run(let_cascade_pass_idle_leader);
 }
 
-CHECK_CASES(regions_that_were_attached_without_a_key_continue_with_a_fault,
+static void
+set_lag(unsigned nodes, int64_t until)
+{
+	EACH_IN (node, nodes)
+		node->server.lags_until = until;
+}
+
+/* The nodes in `ahead` have the WAL of the offer, and the leader is lost. */
+static struct node *
+lose_leader_after_offer(unsigned ahead)
+{
+	struct node *leader = leader_of(second_region());
+
+	world_pass(3000);
+	set_lag(second_region() & ~ahead, NEVER);
+	world.unscheduled = second_region();
+	order(cast.primary->bit, REQUEST_REGION_SWITCH);
+	CHECK(AWAIT(state_of(cast.primary->bit).offer_lsn.bytes != 0));
+	script_cut_power(leader->bit);
+	/* Otherwise a restarted cascade may happen to get the WAL there. */
+	EACH_IN (node, cast.primary->cluster)
+		node->closes_port = true;
+	world.unscheduled = 0;
+	set_lag(second_region(), 0);
+	return leader;
+}
+
+static void
+boot_leader_after_offer(void)
+{
+	struct node *old =
+	    lose_leader_after_offer(leader_of(second_region())->bit);
+
+	CHECK(STAYS(primaries() == 0, 35000));
+	boot(old->bit);
+	CHECK(AWAIT(serves_in(second_region())));
+}
+
+static void
+a_leader_that_returns_as_a_cascade_completes_the_switch(void)
+{
+	run(boot_leader_after_offer);
+}
+
+static void
+leave_offer_to_excluded_node(void)
+{
+	struct node *leader = leader_of(second_region());
+	struct node *excluded = world_first_in(second_region() & ~leader->bit);
+
+	excluded->preferences = PREFERENCE_NEVER_PROMOTED;
+	lose_leader_after_offer(leader->bit | excluded->bit);
+	CHECK(!STAYS(!serves_in(second_region()), 2 * SOON_MS));
+	CHECK(!server_is_primary(excluded));
+	excluded->preferences = 0;
+	boot(leader->bit);
+}
+
+static void
+a_node_that_is_never_promoted_passes_the_wal_of_an_offer_on(void)
+{
+	run(leave_offer_to_excluded_node);
+}
+
+static void
+boot_leader_after_loss_of_region(void)
+{
+	unsigned lost = cast.primary->cluster, heirs = second_region();
+	struct node *old = leader_of(heirs);
+	struct commit arrived;
+
+	set_lag(heirs & ~old->bit, NEVER);
+	world_pass(3000);
+	arrived = world.last_commit;
+	world_pass(1000);
+	script_cut_power(lost | old->bit);
+	set_lag(heirs, 0);
+	world_pass(20000);
+	boot(old->bit);
+	world_pass(30000);
+	take_over(heirs);
+	CHECK(server_has(judge_primary(), arrived.run, arrived.end));
+	boot(lost);
+	CHECK(AWAIT(state_of(lost).stance == REGION_HELD));
+	follow(lost);
+}
+
+static void
+a_takeover_has_the_wal_of_a_leader_that_has_returned_as_a_cascade(void)
+{
+	run(boot_leader_after_loss_of_region);
+}
+
+/* The keeper has made it an ordinary standby before it saw the demand. */
+static void
+demand_rebuild_of_new_leader(void)
+{
+	struct node *old =
+	    lose_leader_after_offer(leader_of(second_region())->bit);
+
+	world_pass(35000);
+	boot(old->bit);
+	CHECK(AWAIT(server_answers(old) && old->server.role == ROLE_STANDBY));
+	old->server.problem = DETAIL_WAL_SEGMENT_REMOVED;
+	CHECK(!STAYS(!serves_in(second_region()), 2 * SOON_MS));
+}
+
+static void
+a_demand_for_a_rebuild_that_outlasts_the_role_does_not_stop_a_switch(void)
+{
+	run(demand_rebuild_of_new_leader);
+}
+
+/* The primary would take its acknowledgements for those of the standby. */
+static void
+give_leader_name_of_standby(void)
+{
+	struct node *namesake = leader_of(second_region());
+	char name[sizeof(namesake->application_name)];
+
+	strcpy(name, namesake->application_name);
+	strcpy(namesake->application_name, cast.standbys[0]->application_name);
+	node_restart_keeper(namesake, 0);
+	CHECK(AWAIT(namesake->server.source != NULL &&
+		    namesake->server.source != cast.primary));
+	CHECK(STAYS(namesake->server.source != cast.primary, 10000));
+	CHECK_HAS(
+	    refusal(cast.primary, REQUEST_REGION_SWITCH), "application_name");
+	strcpy(namesake->application_name, name);
+	node_restart_keeper(namesake, 0);
+}
+
+static void
+a_node_with_a_name_of_the_other_region_does_not_stream_from_there(void)
+{
+	run(give_leader_name_of_standby);
+}
+
+CHECK_CASES(a_node_with_a_name_of_the_other_region_does_not_stream_from_there,
+    a_leader_that_returns_as_a_cascade_completes_the_switch,
+    a_node_that_is_never_promoted_passes_the_wal_of_an_offer_on,
+    a_takeover_has_the_wal_of_a_leader_that_has_returned_as_a_cascade,
+    a_demand_for_a_rebuild_that_outlasts_the_role_does_not_stop_a_switch,
+    regions_that_were_attached_without_a_key_continue_with_a_fault,
     a_new_region_is_neither_trusted_nor_believed_without_the_key,
     a_cascade_with_wal_that_its_leader_cannot_get_becomes_the_leader,
     a_short_hang_of_the_own_server_is_not_blamed_on_the_other_region,

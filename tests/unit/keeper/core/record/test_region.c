@@ -119,11 +119,13 @@ the_lag_never_claims_a_commit_that_has_not_arrived(void)
 static void
 the_leader_has_the_most_wal_unless_it_is_the_last_choice(void)
 {
-	const struct region_node nodes[] = { { 1, false, true, { 2, { 90 } } },
-		{ 2, false, false, { 1, { 80 } } },
-		{ 3, false, false, { 2, { 70 } } },
-		{ 4, true, false, { 2, { 99 } } },
-		{ 5, false, false, { 2, { 70 } } } };
+	const struct region_node nodes[] = {
+		{ 1, .is_last = true, .position = { 2, { 90 } } },
+		{ 2, .position = { 1, { 80 } } },
+		{ 3, .position = { 2, { 70 } } },
+		{ 4, .must_be_built = true, .position = { 2, { 99 } } },
+		{ 5, .position = { 2, { 70 } } },
+	};
 
 	CHECK_EQ(decide_region_leader(nodes, 5, 0), 3);
 	CHECK_EQ(decide_region_leader(nodes, 5, 4), 3);
@@ -131,6 +133,20 @@ the_leader_has_the_most_wal_unless_it_is_the_last_choice(void)
 	CHECK_EQ(decide_region_leader(nodes, 5, 5), 5);
 	CHECK_EQ(decide_region_leader(nodes, 1, 0), 1);
 	CHECK_EQ(decide_region_leader(nodes, 0, 1), 0);
+}
+
+static void
+a_cascade_that_is_only_ahead_becomes_the_leader(void)
+{
+	const struct region_node nodes[] = {
+		{ 1, .position = { 2, { 70 } } },
+		{ 2, .must_be_built = true, .may_be_ahead = true,
+		    .position = { 2, { 80 } } },
+		{ 3, .is_last = true, .position = { 2, { 90 } } },
+	};
+
+	CHECK_EQ(decide_region_leader(nodes, 2, 1), 2);
+	CHECK_EQ(decide_region_leader(nodes + 1, 2, 2), 3);
 }
 
 struct node_data {
@@ -327,7 +343,8 @@ own_commits_of_the_other_regions_turn_are_from_a_separation(void)
 	CHECK(!decide_region_has_led(&own, 2));
 }
 
-CHECK_CASES(own_commits_of_the_other_regions_turn_are_from_a_separation,
+CHECK_CASES(a_cascade_that_is_only_ahead_becomes_the_leader,
+    own_commits_of_the_other_regions_turn_are_from_a_separation,
     the_state_survives_the_format_of_earlier_releases,
     a_keeper_that_knows_no_regions_promotes_no_node,
     a_notice_is_read_as_it_was_written,
