@@ -780,6 +780,8 @@ link_watch_report(const struct link_watch *watch, struct moment now,
 	if (!watch->is_open && !has_problem && !needs_none)
 		return false;
 	*ret_update = (struct link_update){ .why = watch->problem,
+		.has_stale_rules = watch->has_rules && !watch->is_filtered &&
+				   watch->blocked == 0,
 		.is_left_out = watch->left_out_by != 0,
 		.is_outserved = watch->left_out_by != 0 && watch->is_outserved,
 		.beside = heartbeats_beside(&watch->heartbeats, now) };

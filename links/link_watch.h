@@ -142,6 +142,8 @@ struct link_update {
 	 * (strangers_text()).
 	 */
 	struct why strangers;
+	/* nft has failed to remove rules that keep nodes out. */
+	bool has_stale_rules;
 	/* The cluster has removed this node (decide_left_out.h). */
 	bool is_left_out;
 	/*

@@ -168,6 +168,7 @@ check_update(struct link_update *update)
 	UNTRUSTED_END_TEXT(update->why.text);
 	UNTRUSTED_END_TEXT(update->narrow.text);
 	UNTRUSTED_END_TEXT(update->strangers.text);
+	untrusted_read_flag(&update->has_stale_rules);
 	untrusted_read_flag(&update->is_left_out);
 	untrusted_read_flag(&update->is_outserved);
 	for (unsigned i = 0; i < CONFIG_NODES_MAX; i++)

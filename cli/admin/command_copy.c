@@ -222,12 +222,15 @@ observe_deletion(void *context, struct why *why)
 	if (realpath(typed, deletion->path) == NULL) {
 		const int error = errno;
 
+		if (error != ENOENT)
+			return why_fail(
+			    why, "%.300s: %s", typed, strerror(error));
 		why_set(&deletion->absence,
-		    "%.300s: %s on this node; gaussha copy list shows the node of each copy",
-		    typed, strerror(error));
+		    "nothing was deleted: no copy %.300s exists on this node; gaussha copy list shows the node of each copy",
+		    typed);
 		*why = deletion->absence;
 		/* A deleted copy leaves only its data directory as a trace. */
-		return error == ENOENT && has_name_of_copy(typed) &&
+		return has_name_of_copy(typed) &&
 		       access(PATH_OF("%.*s",
 				  (int)(strrchr(typed, '.') - typed), typed),
 			   F_OK) == 0;

@@ -496,7 +496,7 @@ decide_check_host(const struct check_facts *facts, struct findings *findings)
 		    "systemd-sysusers && systemctl try-restart gausshad gaussha-quorumd" },
 		{ guards_pcsd && !host->runs_firewalld, FINDING_NO_FIREWALL,
 		    _("firewalld does not run: unless another firewall prevents it, " PCSD_RISK),
-		    NULL },
+		    _("admit only the nodes to 2224/tcp in your firewall, as in doc/security.md, then gaussha accept no_firewall") },
 		{ guards_pcsd && host->opens_service, FINDING_PCSD_OPEN,
 		    _("firewalld opens the service high-availability: " PCSD_RISK),
 		    _("gaussha prepare   # the keeper then closes it within a minute, or logs why not; with your own rules, see doc/security.md") },

@@ -233,8 +233,9 @@ check_own_server(const struct examined_database *at)
 		    RULE_TEXT(
 			"ssl is off: this node sends WAL to %s unencrypted, unless the network encrypts it",
 			at->database->region.other.name),
-		    _("set ssl=on, ssl_cert_file and ssl_key_file " EVERYWHERE
-		      ", then gaussha restart") },
+		    RULE_TEXT(
+			"gaussha tls on --db %s --apply   # in both clusters",
+			at->of->name) },
 		{ has_tls &&
 			(is_in_directory(own->values[CHECK_REGION_CERTIFICATE],
 			     at->of->datadir) ||

@@ -220,8 +220,8 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 		return driver_refuse(
 		    why, "nothing was done: %.490s", plan->obstacle.text);
 	if (plan->nsteps == plan->nfirst)
-		return driver_refuse(why,
-		    "nothing was done: the cluster has this database and its addresses already; pcs resource update changes their parameters");
+		return driver_done(why,
+		    "Nothing is left to be done: the cluster has this database and its addresses already; pcs resource update changes their parameters");
 	return plan_next_act(plan, attempt);
 }
 

@@ -559,8 +559,14 @@ plan_vip(const struct conversion *it, unsigned number, const struct cib *cib)
 	const struct cib_vip *existing =
 	    cib != NULL ? decide_resources_find_vip(cib, name) : NULL;
 
-	if (value(it, zone, "vip")[0] == '\0' ||
-	    (existing != NULL && !existing->is_disabled))
+	if (value(it, zone, "vip")[0] == '\0')
+		return;
+	if (existing != NULL &&
+	    decide_resources_find_address(cib, value(it, zone, "vip")) == NULL)
+		why_set(&it->plan->obstacle,
+		    "%s has another address than %.64s: pcs resource update changes it",
+		    name, value(it, zone, "vip"));
+	if (existing != NULL && !existing->is_disabled)
 		return;
 	EACH_HOST (host, it)
 		if (inside[0] != '\0' && !items_have(inside, host->section))

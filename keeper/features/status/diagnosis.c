@@ -11,6 +11,7 @@
 #include "keeper/keeper.h"
 #include "keeper/services/group/port_results.h"
 #include "lib/text.h"
+#include "links/ring_filter.h"
 #include "protocol/findings.h"
 
 static const char *
@@ -692,7 +693,10 @@ find_links(const struct database *database, struct moment now,
 	else
 		pass_on(findings, FINDING_LINK_TROUBLE, name,
 		    links_problem(keeper),
-		    "corosync-cfgtool -n   # on each node, shows its links");
+		    keeper->links.status.has_stale_rules
+			? "nft delete table inet " RING_FILTER_TABLE
+			  "   # on that node"
+			: "corosync-cfgtool -n   # on each node, shows its links");
 	pass_on(findings, FINDING_LONG_PACKETS_LOST, "", links_narrow(keeper),
 	    "ip link set dev INTERFACE mtu BYTES   # on that node, and in its network settings; or raise the MTU of the switch port or tunnel");
 	pass_on(findings, FINDING_CONNECTIONS_UNSHARED, name,

@@ -102,8 +102,8 @@ class Administration(unittest.TestCase):
 
     def step_a_second_time_it_does_only_what_is_missing(self):
         done = self.gaussha("n1", "import", "--apply", "/root/node.conf", stdin="yes\n")
-        self.assertEqual(done.returncode, 1)
-        self.assertIn("nothing was done: the cluster has this database", done.stderr)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("Nothing is left to be done: the cluster has this database", done.stdout)
         self.lab.exec_("n1", "pcs", "resource", "disable", "vip1", check=True)
         refused = self.gaussha("n1", "import", "--apply", "/root/node.conf", stdin="no\n")
         self.assertIn("not confirmed: nothing was done", refused.stderr)

@@ -115,8 +115,8 @@ class Bed:
 
     def step_a_second_import_changes_nothing(self):
         done = self.stage.import_("--apply", "--yes")
-        self.assertEqual(done.returncode, 1)
-        self.assertIn("nothing was done: the cluster has this database", done.stderr)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("Nothing is left to be done: the cluster has this database", done.stdout)
 
 
 class ALitePair(Bed, unittest.TestCase):

@@ -53,12 +53,12 @@ begin(void)
 	heartbeats_begin(&watch.heartbeats, 1, 0, 99, now);
 }
 
+static struct link_update update;
+
 /* Returns the keeper's warning. */
 static const char *
 tick_after(int64_t ms)
 {
-	static struct link_update update;
-
 	now = moment_after(now, ms);
 	link_watch_tick(&watch, now);
 	CHECK(link_watch_report(&watch, now, &update));
@@ -80,8 +80,10 @@ rules_that_stay_are_reported_until_a_retry_removes_them(void)
 	CHECK_EQ(nft.nrequests, 2);
 	CHECK_HAS(tick_after(RETRY_MS), "still keeps");
 	CHECK_EQ(nft.nrequests, 3);
+	CHECK(update.has_stale_rules);
 	nft.fails = false;
 	CHECK_STR(tick_after(RETRY_MS), "");
+	CHECK(!update.has_stale_rules);
 	CHECK_EQ(nft.blocked, 0);
 	tick_after(RETRY_MS);
 	CHECK_EQ(nft.nrequests, 4);

@@ -504,12 +504,6 @@ boot_new_node(void *shared)
 	booted->is_filtered = booted->has_db;
 }
 
-static bool
-is_all_done(const char *said)
-{
-	return HAS_STR(said, "has this database and its addresses already");
-}
-
 static struct walk walk = {
 	.host = &cluster, .size = sizeof(cluster), .type = type
 };
@@ -720,12 +714,15 @@ a_configuration_is_imported(void)
 	arguments.operand = path;
 	vip_name = "vip1";
 	command = command_import;
-	walk.is_done = is_all_done;
 	CHECK_GT(walk_all(&walk), 20);
 	CHECK(cluster.has_zones[1] && cluster.is_vip_enabled &&
 	      cluster.has_timeouts);
+	CHECK_EQ(walk_once(&walk), 0);
+	CHECK_HAS(walk_said, "Nothing is left to be done");
+	CHECK_EQ(walk_state.shared->npoints, 0);
+	CHECK_EQ(pwrite(fd, "2", 1, strstr(text, "100/24") - text), 1);
 	CHECK_EQ(walk_once(&walk), 1);
-	CHECK(is_all_done(walk_said));
+	CHECK_HAS(walk_said, "vip1 has another address than 10.0.0.200/24");
 }
 
 CHECK_CASES(three_nodes_are_created, a_pair_is_created_with_a_declared_gateway,

@@ -25,6 +25,7 @@ delete_missing(const char *name)
 	snprintf(path, sizeof(path), "/%s", name);
 	status = walk_once(&walk);
 	CHECK_EQ(walk_state.shared->npoints, 0);
+	CHECK_HAS(walk_said, "nothing was deleted: no copy /");
 	CHECK_HAS(walk_said, "on this node; gaussha copy list shows");
 	return status;
 }

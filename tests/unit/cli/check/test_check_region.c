@@ -107,7 +107,7 @@ tls_needs_files_outside_of_the_data(void)
 	set_everywhere(CHECK_REGION_CERTIFICATE, "server.crt");
 	CHECK(finds(SEVERITY_WARNING, "in the data directory", "absolute"));
 	set_everywhere(CHECK_REGION_SSL, "off");
-	CHECK(finds(SEVERITY_NOTE, "ssl is off", "ssl=on"));
+	CHECK(finds(SEVERITY_NOTE, "ssl is off", "gaussha tls on"));
 	secure();
 	set_everywhere(CHECK_REGION_KEY, "/data/server.key");
 	CHECK(finds(SEVERITY_WARNING, "in the data directory", "absolute"));

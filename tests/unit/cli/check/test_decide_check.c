@@ -1223,7 +1223,7 @@ a_pcsd_that_every_host_reaches_is_named(void)
 {
 	all_is_well();
 	facts.host.runs_pcsd = true;
-	CHECK(finds(SEVERITY_NOTE, "host", "2224/tcp", ""));
+	CHECK(finds(SEVERITY_NOTE, "host", "2224/tcp", "admit only the nodes"));
 	facts.host.runs_firewalld = true;
 	decide_check(&facts, &findings);
 	CHECK_EQ(findings_count(&findings, SEVERITY_OK), findings.n);

@@ -133,6 +133,25 @@ a_pair_on_one_node_says_that_commits_are_on_one_disk(void)
 	CHECK(findings_find(&findings, FINDING_SINGLE_COPY) == NULL);
 }
 
+static bool
+has_link_remedy(const char *command)
+{
+	const struct finding *found;
+
+	run_check(sizeof(text));
+	found = findings_find(&findings, FINDING_LINK_TROUBLE);
+	return found != NULL && HAS_STR(found->remedy, command);
+}
+
+static void
+the_remedy_for_a_link_depends_on_the_cause(void)
+{
+	why_set(&keeper.links.status.why, "n2 is not heard");
+	CHECK(has_link_remedy("corosync-cfgtool -n"));
+	keeper.links.status.has_stale_rules = true;
+	CHECK(has_link_remedy("nft delete table inet gaussha_ring"));
+}
+
 static const char *
 print_view(bool is_metrics)
 {
@@ -226,5 +245,6 @@ CHECK_CASES_WITH(set_up, tear_down,
     other_client_rules_reach_check_and_the_alerts,
     weak_tls_reaches_check_and_the_alerts,
     an_accepted_warning_leaves_the_table_and_the_alert,
-    a_failing_archive_is_a_fault, a_status_that_overflows_keeps_the_faults,
+    a_failing_archive_is_a_fault, the_remedy_for_a_link_depends_on_the_cause,
+    a_status_that_overflows_keeps_the_faults,
     a_pair_on_one_node_says_that_commits_are_on_one_disk)
