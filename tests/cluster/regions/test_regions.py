@@ -374,6 +374,7 @@ class Switch(TwoRegions):
             self.lab.heal()
             self.assertIn(old, self.come_back(lost))
 
+    @pytest.mark.speed
     @pytest.mark.release
     def test_a_leader_that_returns_as_a_cascade_brings_its_commits_to_a_takeover(self):
         lost, heir, old = self.first, self.second, self.head(self.second)
