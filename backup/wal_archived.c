@@ -110,6 +110,23 @@ count_notes(const struct archived_wal *archive)
 	return wal_archived_find(archive->files, archive->n, (struct lsn){ 1 });
 }
 
+/* The notes are ordered by time. */
+static size_t
+count_notes_until(const struct archived_wal *archive, time_t time_s)
+{
+	size_t low = 0, high = count_notes(archive);
+
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+
+		if (archive->files[middle].time <= time_s)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
 static bool
 has_fork(const struct archived_wal *archive, struct lsn begin)
 {
@@ -319,15 +336,14 @@ time_t
 wal_archived_next_history(
     const struct archived_wal *archive, time_t last_restore_s, time_t time)
 {
-	time_t first = last_restore_s > time ? last_restore_s : 0;
+	const size_t i = count_notes_until(archive, time);
+	const time_t noted_s =
+	    i < count_notes(archive) ? archive->files[i].time : 0;
 
-	for (size_t i = count_notes(archive); i-- > 0;) {
-		const struct archived_file *note = &archive->files[i];
-
-		if (note->time > time && (first == 0 || note->time < first))
-			first = note->time;
-	}
-	return first;
+	return last_restore_s > time &&
+		       (noted_s == 0 || last_restore_s < noted_s)
+		   ? last_restore_s
+		   : noted_s;
 }
 
 size_t
@@ -400,9 +416,9 @@ wal_history_start(const struct archived_wal *archive, time_t time_s)
 {
 	struct archived_file last = { 0 };
 
-	for (size_t i = 0, n = count_notes(archive); i < n; i++)
-		if (archive->files[i].time <= time_s &&
-		    follows(&archive->files[i], &last))
+	for (size_t i = count_notes_until(archive, time_s);
+	     i-- > 0 && archive->files[i].time >= last.time;)
+		if (!follows(&last, &archive->files[i]))
 			last = archive->files[i];
 	return last;
 }
@@ -465,28 +481,30 @@ wal_history_choose(
 		   : chosen;
 }
 
+struct lsn
+wal_archived_next(const struct archived_wal *archive, struct lsn after)
+{
+	const struct lsn from = { after.bytes + 1 };
+	const size_t i = wal_archived_find(archive->files, archive->n, from);
+	const size_t j =
+	    wal_archived_find(archive->displaced, archive->ndisplaced, from);
+
+	if (j < archive->ndisplaced &&
+	    (i == archive->n || lsn_cmp(archive->displaced[j].begin,
+				    archive->files[i].begin) < 0))
+		return archive->displaced[j].begin;
+	return i < archive->n ? archive->files[i].begin : (struct lsn){ 0 };
+}
+
 const struct archived_file *
 wal_history_next(
     const struct archived_wal *archive, time_t before_s, struct lsn after)
 {
 	const struct archived_file *chosen = NULL;
 
-	while (chosen == NULL) {
-		const struct lsn from = { after.bytes + 1 };
-		const size_t i =
-		    wal_archived_find(archive->files, archive->n, from);
-		const size_t j = wal_archived_find(
-		    archive->displaced, archive->ndisplaced, from);
-
-		if (i == archive->n && j == archive->ndisplaced)
-			break;
-		after.bytes =
-		    i < archive->n ? archive->files[i].begin.bytes : UINT64_MAX;
-		if (j < archive->ndisplaced)
-			after.bytes =
-			    MIN(after.bytes, archive->displaced[j].begin.bytes);
+	while (chosen == NULL &&
+	       (after = wal_archived_next(archive, after)).bytes != 0)
 		chosen = wal_history_choose(archive, before_s, after);
-	}
 	return chosen;
 }
 

@@ -43,7 +43,7 @@ struct archived_file {
 
 struct archived_wal {
 	size_t n;
-	struct archived_file *files; /* ordered by begin */
+	struct archived_file *files; /* ordered by begin and time */
 	size_t ndisplaced;
 	/* The files NAME.TIME, ordered by begin and time. */
 	struct archived_file *displaced;
@@ -84,6 +84,10 @@ bool wal_archived_is_empty(const struct archived_wal *archive);
 /* Returns the index of the first file that does not precede `begin`. */
 size_t wal_archived_find(
     const struct archived_file *files, size_t n, struct lsn begin);
+
+/* Returns where the next WAL file of any history begins, or 0. */
+struct lsn wal_archived_next(
+    const struct archived_wal *archive, struct lsn after);
 
 /*
  * Returns the gap from the position `wanted` to this file, which belongs to the

@@ -7,6 +7,7 @@
 #include "backup/decide_span.h"
 #include "backup/wal_ends.h"
 #include "tests/unit/check.h"
+#include "tests/unit/scratch.h"
 
 #define WAL(n) ((struct lsn){ (n)*WAL_ARCHIVE_FILE_BYTES })
 
@@ -99,6 +100,48 @@ the_list_a_choice_and_retention_take_linear_time(void)
 	CHECK_LT(time_storage(3000), 150 * few);
 }
 
-CHECK_CASES(the_list_a_choice_and_retention_take_linear_time,
+/* Each history has 20 WAL files, and every tenth one begins with a restore. */
+static clock_t
+time_histories(unsigned n)
+{
+	g_autofree struct archived_file *files =
+	    g_new0(struct archived_file, 21 * n);
+	const struct archived_wal archive = { .n = 21 * n, .files = files };
+	struct scratch scratch = scratch_make();
+	const struct instance owner = scratch_instance(&scratch);
+	struct wal_ends ends;
+	clock_t took;
+
+	for (unsigned i = 0; i < n; i++)
+		files[i] = (struct archived_file){ .time = 1000 * (i + 1),
+			.term = (i + 1) % 10 != 0 ? i + 1 : 0,
+			.fork = WAL(20 * i + 21) };
+	for (unsigned i = 0; i < 20 * n; i++)
+		files[n + i] = (struct archived_file){ .begin = WAL(i + 1),
+			.time = 50 * i + 20 };
+	took = clock();
+	CHECK(wal_ends_read(&owner,
+	    &(struct wal_ends_request){ scratch.datadir, &archive, 0, true },
+	    &ends));
+	took = clock() - took;
+	CHECK_EQ(ends.n, n + 1);
+	for (unsigned i = 0; i < n; i++)
+		CHECK(IS_EQ(ends.ends[i].first.bytes, WAL(1).bytes) &&
+		      IS_EQ(ends.ends[i].last.bytes, WAL(20 * i + 20).bytes));
+	wal_ends_done(&ends);
+	scratch_drop(&scratch);
+	return took;
+}
+
+static void
+the_ends_of_the_histories_take_linear_time(void)
+{
+	const clock_t few = time_histories(100);
+
+	CHECK_LT(time_histories(3000), 150 * few);
+}
+
+CHECK_CASES(the_ends_of_the_histories_take_linear_time,
+    the_list_a_choice_and_retention_take_linear_time,
     until_is_the_last_archived_wal_as_in_0_7_0,
     without_a_primary_the_span_ends_before_the_last_commit)

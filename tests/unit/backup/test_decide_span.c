@@ -289,6 +289,15 @@ draw(int n)
 	return rand_r(&seed) % n;
 }
 
+/* A listing has the notes in this order. */
+static int
+compare_notes(const void *a, const void *b)
+{
+	const struct archived_file *one = a, *other = b;
+
+	return (one->time > other->time) - (one->time < other->time);
+}
+
 static void
 draw_history(void)
 {
@@ -306,6 +315,7 @@ draw_history(void)
 		restored(1 + draw(NOW), draw(NOW));
 	for (int n = draw(3); n > 0; n--)
 		promoted(1 + draw(NOW), 7, 1 + (unsigned)draw(10));
+	qsort(files, archive.n, sizeof(files[0]), compare_notes);
 	for (unsigned file = 1; file <= 10; file++)
 		if (draw(6) != 0)
 			archived(file, draw(4) ? (int)file * 100 : draw(NOW));
