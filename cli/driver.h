@@ -8,8 +8,8 @@
  * progress, polls during waits, and prints advice after Ctrl-C or a failure.
  *
  * An interrupted command can be repeated, because it observes what is left to
- * do; tests/unit/walk.h tests this.  The mark of unfinished.h only informs the
- * administrator.
+ * do; tests/unit/walk.h tests this.  The mark of unfinished.h informs the
+ * administrator, and that of a restore also bars other changes.
  */
 #ifndef CLI_DRIVER_H
 #define CLI_DRIVER_H

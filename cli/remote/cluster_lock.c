@@ -14,6 +14,7 @@
 
 #include "cli/remote/remote.h"
 #include "cli/remote/remote_commands.h"
+#include "cli/remote/unfinished.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "lib/own_files.h"
@@ -261,7 +262,10 @@ cluster_lock_take(
 	progress_end();
 	if (state == IS_FREE) {
 		taker = getpid();
-		return true;
+		if (scope != LOCK_CLUSTER || unfinished_permits_change(why))
+			return true;
+		cluster_lock_release();
+		return false;
 	}
 	if (scope != LOCK_EMERGENCY)
 		return why_fail(why,

@@ -28,7 +28,8 @@ enum cluster_lock_scope {
 };
 
 /* Takes the lock until the process exits.  Returns false if another command has
- * it; *why then names that command, its node and its start time. */
+ * it; *why then names that command, its node and its start time. LOCK_CLUSTER
+ * also fails unless unfinished_permits_change(). */
 bool cluster_lock_take(
     const char *command, enum cluster_lock_scope scope, struct why *why);
 

@@ -420,6 +420,36 @@ unfinished_has(const char *command)
 	       marks[ON_NODE][group_of(command)][0] != '\0';
 }
 
+/*
+ * A restore replaces the data directories with their settings and rules, and
+ * afterwards no standby can serve until it is rebuilt. The exceptions change no
+ * setting, or may be needed to get a primary.
+ */
+bool
+decide_unfinished_permits(
+    const char *command, const char *mark, struct why *why)
+{
+	struct unfinished restore;
+
+	return !unfinished_parse(mark, &restore) ||
+	       text_has_word(
+		   "restore stop switchover detach quorum region promote survive",
+		   groups[group_of(command)][0]) ||
+	       why_fail(why,
+		   "a restore on %s has not finished, and could undo this change: finish it as gaussha status shows, or give it up there with gaussha restore --abandon",
+		   restore.node);
+}
+
+bool
+unfinished_permits_change(struct why *why)
+{
+	if (own.line[0] == '\0')
+		return true;
+	read_marks();
+	return decide_unfinished_permits(
+	    groups[own.group][0], marks[IN_CLUSTER][group_of("restore")], why);
+}
+
 int64_t
 unfinished_since(const char *command)
 {

@@ -93,6 +93,16 @@ void unfinished_check(struct findings *findings);
  */
 bool unfinished_has(const char *command);
 
+/*
+ * Returns false and sets *why if the command must wait for the unfinished
+ * restore of this mark, which is "" if there is none.
+ */
+bool decide_unfinished_permits(
+    const char *command, const char *mark, struct why *why);
+
+/* Decides that for this process's command. */
+bool unfinished_permits_change(struct why *why);
+
 /* Returns when this unfinished command was first typed in the cluster, or 0. */
 int64_t unfinished_since(const char *command);
 

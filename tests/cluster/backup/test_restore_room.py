@@ -134,6 +134,10 @@ class Room(Kept):
         self.delete_copies()
         advice, _ = self.interrupt("n2", self.drop_table(),
                                    lambda: any("before" in path for path in self.kept("n2")))
+        for change in (("set", "work_mem=65MB"), ("hba", "add", "host all app 10.0.5.0/24 sha256"),
+                       ("restart",), ("tls", "on"), ("backup", "off")):
+            self.assertIn("a restore on n2 has not finished",
+                          self.gaussha("n3", *change, "--apply", "--yes", status=1))
         self.assertIn("begun on n2", self.gaussha("n3", *advice, stdin="n3\n"))
         self.assert_restored("n2")
         self.assertNotIn("has replaced the data already", self.gaussha("n1", *advice, "--dry-run"))

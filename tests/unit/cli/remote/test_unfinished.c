@@ -54,5 +54,26 @@ a_mark_says_where_when_and_what_to_type(void)
 	CHECK_LACKS(remedy.text, "gaussha switchover");
 }
 
-CHECK_CASES(the_line_can_be_typed_again_but_has_no_secret,
+static void
+an_unfinished_restore_bars_changes_but_not_the_ways_out(void)
+{
+	static const char mark[] = "129600 7 steps n1 gaussha restore --to now";
+	static const char *const barred[] = { "set", "hba", "apply", "restart",
+		"tls", "add", "remove", "replace", "upgrade", "backup",
+		"tolerate" };
+	static const char *const permitted[] = { "restore", "start", "stop",
+		"survive", "region" };
+	struct why why;
+
+	for (size_t i = 0; i < sizeof(barred) / sizeof(barred[0]); i++) {
+		CHECK(decide_unfinished_permits(barred[i], "", &why));
+		CHECK(!decide_unfinished_permits(barred[i], mark, &why));
+		CHECK_HAS(why.text, "a restore on n1 has not finished");
+	}
+	for (size_t i = 0; i < sizeof(permitted) / sizeof(permitted[0]); i++)
+		CHECK(decide_unfinished_permits(permitted[i], mark, &why));
+}
+
+CHECK_CASES(an_unfinished_restore_bars_changes_but_not_the_ways_out,
+    the_line_can_be_typed_again_but_has_no_secret,
     a_mark_says_where_when_and_what_to_type)
