@@ -21,9 +21,24 @@
 /* A backup, its proof and a deletion follow each other in one run. */
 #define STEPS_MAX 3
 
+/* A struct backup_job that a child can return. */
+struct job_choice {
+	bool is_proof;
+	size_t n;
+	char nodes[PARTITION_NODES_MAX][BACKUP_NAME_MAX];
+};
+
+/* The result of a round's work on the storage. */
+struct storage_visit {
+	bool is_usable, is_settled;
+	struct why why; /* unless both are true */
+	struct job_choice job;
+};
+
 struct coordinator {
 	struct backup_run run;
-	struct backup_job job; /* for the next child */
+	bool had_problem; /* the last round has reported one with the storage */
+	struct job_choice job; /* for the next child */
 	GArray *children;      /* each waits for one job */
 	unsigned nsteps;
 	int status;
@@ -52,7 +67,7 @@ static bool
 ask_nodes(const void *context, int reply_fd)
 {
 	const struct coordinator *coordinator = context;
-	const struct backup_job *job = &coordinator->job;
+	const struct job_choice *job = &coordinator->job;
 	const struct backup_job_request request = { coordinator->run.database,
 		job->is_proof };
 	static struct job_report report;
@@ -81,12 +96,24 @@ ask_nodes(const void *context, int reply_fd)
 	return child_reply(reply_fd, &report, sizeof(report));
 }
 
+static struct job_choice
+choose_job(const struct backup_facts *facts)
+{
+	const struct backup_job job = decide_job(facts);
+	struct job_choice choice = { .is_proof = job.is_proof, .n = job.n };
+
+	for (size_t i = 0; i < job.n; i++)
+		TEXT_COPY(choice.nodes[i], job.nodes[i]);
+	return choice;
+}
+
 static bool
-start_job(struct coordinator *coordinator, struct why *why)
+start_job(
+    struct coordinator *coordinator, struct job_choice job, struct why *why)
 {
 	struct child child;
 
-	coordinator->job = decide_job(&coordinator->run.facts);
+	coordinator->job = job;
 	if (coordinator->job.n == 0)
 		return true;
 	(void)fflush(stdout);
@@ -147,8 +174,7 @@ await_jobs(struct coordinator *coordinator)
 
 /*
  * Returns true if this node may use the storage, and closes the archive's gaps
- * with its WAL. A standby reads the catalog only while something is wrong. The
- * test of the owner has no deadline, so it comes last.
+ * with its WAL. A standby reads the catalog only while something is wrong.
  */
 static bool
 check_storage(struct backup_run *run, bool had_problem, struct why *why)
@@ -165,6 +191,23 @@ check_storage(struct backup_run *run, bool had_problem, struct why *why)
 		(void)backup_gap_fill(
 		    &storage->owner, storage->place.archive, 0);
 	return backup_run_close_gap(run, why);
+}
+
+/* Runs in a child, and makes all of a round's accesses to the storage. */
+static void
+visit_storage(void *context, void *ret_visit)
+{
+	struct coordinator *coordinator = context;
+	struct backup_run *run = &coordinator->run;
+	struct storage_visit *visit = ret_visit;
+
+	visit->is_usable =
+	    check_storage(run, coordinator->had_problem, &visit->why);
+	visit->is_settled =
+	    visit->is_usable &&
+	    (!run->facts.is_primary || backup_run_settle(run, &visit->why));
+	if (visit->is_settled)
+		visit->job = choose_job(&run->facts);
 }
 
 /*
@@ -192,8 +235,8 @@ attend_storage(
 	struct backup_run *run = &coordinator->run;
 	struct backup_archiving archiving = { .is_here = true };
 	char value[BACKUP_TEXT_MAX] = "";
+	struct storage_visit visit;
 	struct why problem;
-	bool is_usable;
 
 	(void)backup_storage_read_archiving(&run->storage, &archiving, NULL);
 	run->storage.identifier = archiving.identifier;
@@ -201,24 +244,30 @@ attend_storage(
 		archiving.identifier == 0) &&
 	    !backup_storage_identify(&run->storage, why))
 		return skip(run, why);
-	is_usable = check_storage(run, reported[0] != '\0', &problem);
-	if (is_usable && !archiving.is_here)
+	coordinator->had_problem = reported[0] != '\0';
+	if (!backup_storage_call(visit_storage, coordinator, BACKUP_STALL_MS,
+		&visit, sizeof(visit)))
+		why_set(&visit.why, "%s does not respond",
+		    run->facts.config.directory);
+	problem = visit.why;
+	if (visit.is_usable && !archiving.is_here)
 		why_set(&problem, "its settings do not archive the WAL into %s",
 		    run->storage.place.archive);
-	if (!is_usable || !archiving.is_here)
+	if (!visit.is_usable || !archiving.is_here)
 		backup_text_append(value, problem.text);
 	if (strcmp(value, reported) != 0 &&
 	    !backup_property_store(BACKUP_PROPERTY_STORAGE, run->database,
 		run->facts.node, value, why))
 		return false;
-	if (is_usable)
-		return !run->facts.is_primary ||
-		       (backup_run_settle(run, why) &&
-			   start_job(coordinator, why));
-	backup_catalog_done(&run->facts.catalog);
+	if (visit.is_usable) {
+		*why = visit.why;
+		return visit.is_settled &&
+		       start_job(coordinator, visit.job, why);
+	}
 	if (run->facts.result.ended_s == 0)
 		run->facts.result.begun_s = 0;
-	return start_job(coordinator, why) && why_fail(why, "%s", problem.text);
+	return start_job(coordinator, choose_job(&run->facts), why) &&
+	       why_fail(why, "%s", problem.text);
 }
 
 /*
@@ -235,7 +284,6 @@ attend_database(struct coordinator *coordinator,
 	bool has_roles;
 	int found;
 
-	backup_catalog_done(&run->facts.catalog);
 	memset(run, 0, sizeof(*run));
 	TEXT_COPY(run->database, resource->name);
 	has_roles = backup_run_observe_roles(run, why);
@@ -317,6 +365,5 @@ backup_coordinator_run(const char *database)
 	do
 		do_round(&coordinator, database);
 	while (await_jobs(&coordinator));
-	backup_catalog_done(&coordinator.run.facts.catalog);
 	return coordinator.status;
 }

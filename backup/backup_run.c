@@ -578,6 +578,17 @@ static const struct json_row reply_rows[] = {
 	JSON_VALUE_ROW(backup_job_reply, has_begun),
 };
 
+static void
+try_storage(void *run, void *ret_nothing)
+{
+	(void)ret_nothing;
+	(void)backup_run_observe(run, &(struct why){ "" });
+}
+
+/*
+ * A job that hangs before it has recorded its attempt is asked for again every
+ * minute, so the storage is first read with a deadline.
+ */
 static bool
 serve_job(const void *arguments, struct json *data, struct why *why)
 {
@@ -587,6 +598,10 @@ serve_job(const void *arguments, struct json *data, struct why *why)
 
 	backup_lower_priority(JOB_NICE, JOB_OOM_SCORE);
 	TEXT_COPY(run.database, request->database);
+	if (!backup_storage_call(
+		try_storage, &run, BACKUP_STALL_MS, &ok, sizeof(ok)))
+		return why_fail(
+		    why, "the storage of the backups does not respond");
 	ok = request->is_proof ? backup_run_observe(&run, why) &&
 				     with_lock(&run, BACKUP_LOCK_PROVE, LOCK_MS,
 					 prove_backup, why) >= 0

@@ -4,8 +4,10 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <mntent.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <time.h>
@@ -20,7 +22,9 @@
 #include "gauss/programs/shutdown.h"
 #include "gauss/settings/conf_file.h"
 #include "gauss/wal/wal_files.h"
+#include "lib/child.h"
 #include "lib/own_files.h"
+#include "lib/proc_table.h"
 #include "lib/run.h"
 #include "lib/tree.h"
 #include "protocol/files.h"
@@ -257,6 +261,76 @@ backup_storage_responds(const struct instance *owner, const char *path,
 	return owner_call(owner, reach_server, path,
 		   moment_after(moment_now(), timeout_ms), &nothing, 1) ||
 	       why_fail(why, "%s does not respond", path);
+}
+
+struct storage_call {
+	backup_storage_function *function;
+	void *context, *result;
+	size_t size;
+	int log_fd;
+};
+
+static bool
+call_logged(const void *context, int reply_fd)
+{
+	const struct storage_call *call = context;
+
+	(void)dup2(call->log_fd, STDOUT_FILENO);
+	(void)dup2(call->log_fd, STDERR_FILENO);
+	(void)setvbuf(stdout, NULL, _IONBF, 0);
+	call->function(call->context, call->result);
+	return child_reply(reply_fd, call->result, call->size);
+}
+
+/*
+ * Returns false if the child's counters of input and output stand still. Its
+ * processor time would not, because NFS repeats a request in the caller.
+ */
+static bool
+await_reply(const struct child *child, int64_t stall_ms)
+{
+	struct pollfd reply = { .fd = child->fd, .events = POLLIN };
+	struct moment deadline = moment_after(moment_now(), stall_ms);
+	char counters[256] = "", former[256] = "";
+
+	while (poll(&reply, 1, (int)(stall_ms / 10)) <= 0) {
+		if (file_read(PROC_PATH(child->pid, "io"), counters,
+			sizeof(counters)) > 0 &&
+		    strcmp(counters, former) != 0) {
+			TEXT_COPY(former, counters);
+			deadline = moment_after(moment_now(), stall_ms);
+		}
+		if (moment_left_ms(deadline, moment_now()) == 0)
+			return false;
+	}
+	return true;
+}
+
+bool
+backup_storage_call(backup_storage_function *function, void *context,
+    int64_t stall_ms, void *ret_result, size_t size)
+{
+	SCOPED_FD log_fd = memfd_create("log", MFD_CLOEXEC);
+	const struct storage_call call = { function, context, ret_result, size,
+		log_fd };
+	g_autofree char *log = NULL;
+	struct child child;
+	bool has_replied;
+
+	memset(ret_result, 0, size);
+	(void)fflush(stdout);
+	has_replied =
+	    child_start(call_logged, &call, &child) &&
+	    await_reply(&child, stall_ms) &&
+	    child_receive(
+		&child, moment_after(moment_now(), stall_ms), ret_result, size);
+	child_end(&child);
+	if (g_file_get_contents(
+		PATH_OF("/proc/self/fd/%d", log_fd), &log, NULL, NULL))
+		(void)fputs(log, stdout);
+	if (!has_replied)
+		memset(ret_result, 0, size);
+	return has_replied;
 }
 
 /*

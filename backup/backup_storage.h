@@ -95,6 +95,19 @@ bool backup_storage_prepare(
 bool backup_storage_responds(const struct instance *owner, const char *path,
     int64_t timeout_ms, struct why *why);
 
+/* Longer than the waits of such a function that have their own deadline. */
+#define BACKUP_STALL_MS (2 * BACKUP_STORAGE_MS)
+
+/*
+ * Calls function(context, ret_result) in a child, for work on a storage that
+ * may stop responding at any moment. The work may take long, but the child is
+ * killed once it has read and written nothing for stall_ms. Returns false and
+ * zeroes the result in that case. The child's output goes to stdout.
+ */
+typedef void backup_storage_function(void *context, void *ret_result);
+bool backup_storage_call(backup_storage_function *function, void *context,
+    int64_t stall_ms, void *ret_result, size_t size);
+
 /* Returns true if the storage responds, is this database's, and is writable. */
 bool backup_storage_check(
     const struct backup_storage *storage, struct why *why);

@@ -53,6 +53,20 @@ class Backups(Backing):
             self.shell(self.other, f"kill {pid}")
             holder.communicate()
 
+    @contextlib.contextmanager
+    def hanging(self, node, path):
+        """Every access to this directory waits, as on NFS."""
+        holder = self.lab.popen(node, "sh", "-ec", f"""[ -e /dev/fuse ] || mknod /dev/fuse c 10 229
+            exec 7<>/dev/fuse
+            mount -i -t fuse -o fd=7,rootmode=40000,user_id=0,group_id=0,allow_other dead {path}
+            echo $$; exec sleep infinity""")
+        pid = int(holder.stdout.readline())
+        try:
+            yield
+        finally:
+            self.shell(node, f"kill {pid}; umount -cl {path}")
+            holder.communicate()
+
     def hide_storage(self, node):
         """An empty mount point, in which somebody has made the directories."""
         self.shell(node, f"mount -t tmpfs -o mode=755 none {STORAGE}; "

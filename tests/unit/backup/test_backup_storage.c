@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "backup/backup_storage.h"
 
+#include <fcntl.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "backup/backup_tablespaces.h"
 #include "gauss/owner.h"
+#include "lib/await.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
@@ -98,7 +101,49 @@ the_files_of_mot_tables_are_counted(void)
 	CHECK_EQ(contents.mot_bytes, 300);
 }
 
+#define STALL_MS 2000
+
+/* Reads for longer than the limit of a stall. */
+static void
+work_slowly(void *context, void *ret_result)
+{
+	const struct moment end = moment_after(moment_now(), 3 * STALL_MS / 2);
+	char text[64];
+
+	(void)context;
+	while (await_again(end, 20))
+		(void)file_read("/proc/uptime", text, sizeof(text));
+	*(int *)ret_result = 7;
+}
+
+static void
+read_and_hang(void *fifo, void *ret_result)
+{
+	char text[64];
+
+	(void)file_read("/proc/uptime", text, sizeof(text));
+	*(int *)ret_result = open(fifo, O_RDONLY | O_CLOEXEC);
+}
+
+static void
+work_on_the_storage_is_ended_only_if_it_stands_still(void)
+{
+	char *fifo = PATH_OF("%s/fifo", scratch.datadir);
+	int result = 1;
+
+	if (access("/proc/self/io", F_OK) != 0)
+		check_skip("the kernel does not count input and output");
+	CHECK_EQ(mkfifo(fifo, 0600), 0);
+	CHECK(!backup_storage_call(
+	    read_and_hang, fifo, STALL_MS / 10, &result, sizeof(result)));
+	CHECK_EQ(result, 0);
+	CHECK(backup_storage_call(
+	    work_slowly, NULL, STALL_MS, &result, sizeof(result)));
+	CHECK_EQ(result, 7);
+}
+
 CHECK_CASES_WITH(set_up, tear_down,
+    work_on_the_storage_is_ended_only_if_it_stands_still,
     a_mount_that_loses_files_or_locks_is_refused,
     a_backup_is_not_unpacked_where_others_can_write,
     the_files_of_mot_tables_are_counted)
