@@ -13,13 +13,15 @@
 #include "cli/arguments.h"
 #include "cli/cluster/cib.h"
 #include "cli/cluster/selection.h"
-#include "cli/terminal/language.h"
+#include "cli/cluster/status_lookup.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/result.h"
+#include "cli/times.h"
 #include "gauss/files/file_system.h"
 #include "gauss/files/mot_files.h"
 #include "lib/await.h"
 #include "lib/run.h"
+#include "lib/translate.h"
 
 #define DEFAULT_MINUTE (2 * 60)
 /*
@@ -626,6 +628,28 @@ track_changes(const char *database, const struct backup_config *former,
 	    why);
 }
 
+static bool
+is_archiving(const struct status_database *database)
+{
+	const struct status_node *primary = status_lookup_primary(database);
+
+	return primary == NULL || primary->has.archive_waiting;
+}
+
+/* Only a terminal is asked, because scripts run the command without --yes. */
+static bool
+wants_archive_ended(const struct arguments *arguments)
+{
+	if (arguments->end_archive || arguments->yes || arguments->json ||
+	    !isatty(STDIN_FILENO))
+		return arguments->end_archive;
+	output_line(stdout,
+	    "The archive grows until a backup is made. If you end it, later times cannot be restored.");
+	(void)fflush(stdout);
+	return summary_prompt(
+	    _("Stop archiving the WAL too? Type yes:"), "yes");
+}
+
 int
 backup_setup_turn_off(const struct arguments *arguments)
 {
@@ -633,6 +657,7 @@ backup_setup_turn_off(const struct arguments *arguments)
 	struct backup_properties former;
 	struct backup_config config;
 	struct why why;
+	bool archives;
 	int found;
 
 	if (!cluster_lock_take("backup off", LOCK_CLUSTER, &why) ||
@@ -646,15 +671,27 @@ backup_setup_turn_off(const struct arguments *arguments)
 	}
 	config = former.config;
 	config.is_off = true;
-	result_set_changed(!former.config.is_off);
+	archives = is_archiving(database);
+	result_set_changed(
+	    !former.config.is_off || (archives && arguments->end_archive));
 	if ((!former.config.is_off && !store(database->name, &config, &why)) ||
 	    !track_changes(database->name, &former.config, &config, &why))
 		return output_failure(&why);
-	language_print(stdout,
-	    "The schedule is off; gaussha backup setup %s turns it on again.\n"
-	    "WAL is still archived, and is no longer deleted. To end that too:\n"
-	    "gaussha set archive_mode=off --apply\n",
+	output_line_format(stdout,
+	    "The schedule is off; gaussha backup setup %s turns it on again.",
 	    config.directory);
+	if (archives && !wants_archive_ended(arguments)) {
+		output_line_format(stdout,
+		    "WAL is still archived, and only gaussha backup now deletes it. To stop that: gaussha backup off --end-archive --db %s",
+		    database->name);
+		return 0;
+	}
+	if ((archives || arguments->end_archive) &&
+	    !set_everywhere(
+		database->name, (const char *[4]){ "archive_mode=off" }, &why))
+		return output_failure(&why);
+	output_line(stdout,
+	    "No WAL is archived. The backups stay, and restore the times up to the last archived WAL.");
 	return 0;
 }
 

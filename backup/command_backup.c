@@ -132,6 +132,8 @@ check_usage(const struct backup_verb *verb, const struct arguments *arguments,
 	    (arguments->begin != NULL || arguments->end != NULL))
 		return why_fail(
 		    why, "only backup events takes --from and --to");
+	if (verb->run != backup_setup_turn_off && arguments->end_archive)
+		return why_fail(why, "only backup off takes --end-archive");
 	if (is_setup && !backup_directory_is_valid(arguments->second, why))
 		return false;
 	return strlen(arguments->database) < BACKUP_NAME_MAX ||
@@ -155,7 +157,11 @@ command_backup(const struct arguments *arguments)
 	    verb->name);
 	if (verb->run != set_up && !driver_require_root(needs_root, &why))
 		return output_failure(&why);
-	if (verb->plan != NULL && driver_only_describes(arguments, verb->plan))
+	if (verb->plan != NULL &&
+	    driver_only_describes(arguments,
+		arguments->end_archive
+		    ? _("This would end the scheduled backups and the WAL archive.")
+		    : verb->plan))
 		return 0;
 	result_set_changed(verb->run == make_now);
 	TEXT_COPY(setup.run.database, arguments->database);

@@ -269,6 +269,8 @@ static const struct argument_row rows[] = {
 	    N_("Archives each commit this soon; the default is 300."),
 	    N_("a number from 1 to 3600"), FIELD(archive_s),
 	    .most = BACKUP_ARCHIVE_MAX_S },
+	{ "--end-archive", NULL, N_("With off, also stops archiving the WAL."),
+	    NULL, FIELD(end_archive) },
 };
 
 const struct argument_row *

@@ -58,7 +58,7 @@ struct arguments {
 	unsigned timeout_s;
 	unsigned wait_s;                 /* seconds of --wait; 0 if not given */
 	const char *since, *begin, *end; /* times as in time_span.h, or NULL */
-	bool trial, soft_lease, empty_unlogged;
+	bool trial, soft_lease, empty_unlogged, end_archive;
 	const char *backups; /* a path; NULL if not given */
 	bool unpack;
 	unsigned ntables;

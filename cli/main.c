@@ -231,7 +231,7 @@ static const struct subcommand subcommands[] = {
 	    "gaussha upgrade --archive openGauss-All.tar.gz" },
 	{ "backup", "setup|list|events|now|off|due [DIRECTORY]",
 	    "--keep --at --proofs --full-every --archive-within --from --to "
-	    "--yes --dry-run --json --db",
+	    "--end-archive --yes --dry-run --json --db",
 	    NULL, N_("set up daily backups, list them, or make one now"),
 	    command_backup, PURPOSE_OPERATE,
 	    N_("With setup, tries a directory that all nodes share, archives the WAL there,\n"

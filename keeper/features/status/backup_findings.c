@@ -108,6 +108,17 @@ decide_proving_findings(const struct backup_config *config,
 		    "journalctl -u gaussha-backup   # on the primary");
 }
 
+void
+decide_unscheduled_findings(const struct backup_result *result, bool archives,
+    int64_t now_s, struct findings *findings)
+{
+	if (archives && now_s - result->good_s > OVERDUE_S)
+		findings_set_remedy(
+		    findings_raise_on(findings, FINDING_ARCHIVE_GROWING, "",
+			"the schedule of backups is off, but WAL is still archived and will fill the storage"),
+		    "gaussha backup off --end-archive   # or gaussha backup now, which deletes old WAL");
+}
+
 static const char *
 value_of(const struct database *database, enum backup_property property,
     const char *node)
@@ -144,8 +155,17 @@ backup_findings_add(const struct database *database, struct moment now,
 	struct backup_result result;
 	struct backup_proving proving;
 
-	if (!read_state(database, &config, &result, &proving) || config.is_off)
+	if (!read_state(database, &config, &result, &proving))
 		return;
+	if (config.is_off) {
+		const struct report *primary =
+		    peers_primary(&database->peers, now);
+
+		decide_unscheduled_findings(&result,
+		    primary != NULL && primary->survey.archive.from.bytes != 0,
+		    keeper_clock_s(database->keeper), findings);
+		return;
+	}
 	/* A region that follows makes no backups. */
 	if (!region_state_is_on(database) || region_state_leads(database)) {
 		int64_t now_s = keeper_clock_s(database->keeper);

@@ -28,6 +28,13 @@ void decide_proving_findings(const struct backup_config *config,
     const struct backup_proving *proving, int64_t now_s,
     struct findings *findings);
 
+/*
+ * For a schedule that is off: adds a finding if the primary archives, and no
+ * backup of the last day has deleted old WAL.
+ */
+void decide_unscheduled_findings(const struct backup_result *result,
+    bool archives, int64_t now_s, struct findings *findings);
+
 void backup_findings_add(const struct database *database, struct moment now,
     struct findings *findings);
 

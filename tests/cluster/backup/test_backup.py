@@ -284,3 +284,15 @@ class Backups(Backing):
         self.shell(self.primary, "gaussha backup off")
         self.await_findings()
         self.assertFalse(self.listed()["scheduled"])
+
+    def is_growing(self):
+        return any(one["id"] == "archive_growing" for one in self.stage.keeper(self.other)["findings"])
+
+    def step_the_archive_is_reported_until_it_is_ended_too(self):
+        self.stage.wait(self.is_growing, 90, "the archive is reported")
+        ask = "echo {} | script -qec 'gaussha backup off' /dev/null"
+        self.assertIn("WAL is still archived", self.shell(self.primary, ask.format("no")))
+        self.assertIn("No WAL is archived", self.shell(self.primary, ask.format("yes")))
+        self.stage.wait(lambda: not self.is_growing(), 90, "the primary does not archive")
+        self.assertIn("No WAL is archived", self.shell(self.other, "gaussha backup off --end-archive"))
+        self.assertTrue(self.listed()["restorable"])

@@ -75,7 +75,22 @@ a_backup_that_is_not_proven_is_reported(void)
 	CHECK_HAS(judged("failing=5 failure=cut", 1), "will be repeated: cut");
 }
 
-CHECK_CASES(a_backup_that_is_not_proven_is_reported,
+static void
+an_archive_that_no_backup_prunes_is_reported(void)
+{
+	const struct backup_result result = { .good_s = HOUR };
+	static struct findings findings;
+
+	decide_unscheduled_findings(&result, true, 27 * HOUR, &findings);
+	decide_unscheduled_findings(&result, false, 28 * HOUR, &findings);
+	CHECK_EQ(findings.n, 0);
+	decide_unscheduled_findings(&result, true, 28 * HOUR, &findings);
+	CHECK(IS_EQ(findings.n, 1) &&
+	      IS_STR(findings.list[0].id, "archive_growing"));
+}
+
+CHECK_CASES(an_archive_that_no_backup_prunes_is_reported,
+    a_backup_that_is_not_proven_is_reported,
     a_backup_is_overdue_later_if_it_takes_long,
     a_failure_is_reported_until_an_attempt_succeeds,
     a_restore_or_an_upgrade_needs_a_backup)
