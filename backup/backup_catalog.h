@@ -14,6 +14,7 @@
 #include <stdint.h>
 
 #include "gauss/lsn.h"
+#include "lib/file.h"
 #include "protocol/backup_state.h"
 #include "protocol/files.h"
 
@@ -47,6 +48,12 @@ void backup_place_of(const char *directory, const char *instance,
  */
 bool backup_place_set_instance(
     struct backup_place *place, const char *instance);
+
+/* Returns "02:00 Asia/Shanghai", valid until the end of the enclosing block. */
+#define BACKUP_SCHEDULE_TEXT(config)                                           \
+	PATH_OF("%02u:%02u%s%s", (config)->minute / 60, (config)->minute % 60, \
+	    (config)->options.zone[0] != '\0' ? " " : "",                      \
+	    (config)->options.zone)
 
 /* The cluster properties of enum backup_property, as parsed. */
 struct backup_properties {

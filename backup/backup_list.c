@@ -277,6 +277,7 @@ print_json(
 	json_text(json, "instance", config->instance);
 	json_number(json, "keep", config->keep);
 	json_text(json, "at", at);
+	json_text(json, "zone", config->options.zone);
 	json_flag(json, "scheduled", !config->is_off);
 	json_text(json, "failure", facts->result.failure);
 	json_text(json, "proofs", backup_proofs_text(&config->options));
@@ -329,9 +330,9 @@ backup_list_print(const char *database, const struct backup_facts *facts,
 		    database, config->directory, config->keep);
 	else
 		output_line_format(out,
-		    "%s: backups in %s, the newest %u are kept; daily at %02u:%02u",
+		    "%s: backups in %s, the newest %u are kept; daily at %s",
 		    database, config->directory, config->keep,
-		    config->minute / 60, config->minute % 60);
+		    BACKUP_SCHEDULE_TEXT(config));
 	print_table(&listing, out);
 	print_problems(facts, out);
 	print_spans(&listing, out);

@@ -14,6 +14,7 @@
 #include "cli/driver.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
+#include "cli/times.h"
 #include "gauss/settings/conf_file.h"
 #include "lib/await.h"
 
@@ -100,24 +101,6 @@ backup_run_observe_node(struct backup_run *run, struct why *why)
 	       backup_storage_identify(&run->storage, why);
 }
 
-static int64_t
-last_time_of_day(time_t now, unsigned minute)
-{
-	time_t then = 0;
-	struct tm tm;
-
-	for (int days = 0; days < 2 && (then == 0 || then > now); days++) {
-		(void)localtime_r(&now, &tm);
-		tm.tm_mday -= days;
-		tm.tm_hour = (int)minute / 60;
-		tm.tm_min = (int)minute % 60;
-		tm.tm_sec = 0;
-		tm.tm_isdst = -1;
-		then = mktime(&tm);
-	}
-	return then;
-}
-
 void
 backup_run_take_properties(
     struct backup_run *run, const struct backup_properties *stored)
@@ -127,7 +110,8 @@ backup_run_take_properties(
 	run->facts.config = *config;
 	run->facts.result = stored->result;
 	run->facts.proving = stored->proving;
-	run->facts.scheduled_s = last_time_of_day(time(NULL), config->minute);
+	run->facts.scheduled_s =
+	    times_last_daily(time(NULL), config->minute, config->options.zone);
 	backup_place_of(
 	    config->directory, config->instance, &run->storage.place);
 }

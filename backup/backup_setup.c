@@ -51,7 +51,7 @@ struct part_arguments {
 
 struct part_data {
 	bool has_data, archives, has_dest, has_cron;
-	int64_t zone_s;     /* local time minus UTC */
+	int64_t zone_s;     /* local time minus UTC, for GaussHA 0.8.0 */
 	bool knows_timeout; /* always; GaussHA 0.8.0 tests it */
 	bool bars_backups;
 	int64_t timeout_s;
@@ -231,7 +231,7 @@ observe_nodes(struct backup_setup *setup, struct why *why)
 		return false;
 	setup->all_archive = setup->all_in_time = true;
 	setup->any_has_dest = false;
-	setup->silent[0] = setup->other_zone[0] = '\0';
+	setup->silent[0] = '\0';
 	setup->with_cron[0] = setup->barred[0] = '\0';
 	EACH_REMOTE (node, nodes) {
 		const struct part_data *data =
@@ -248,8 +248,6 @@ observe_nodes(struct backup_setup *setup, struct why *why)
 		    data->timeout_s == wanted_timeout_s(setup);
 		if (data->bars_backups)
 			g_strlcpy(setup->barred, name, BACKUP_NAME_MAX);
-		if (data->zone_s != zone_s())
-			g_strlcpy(setup->other_zone, name, BACKUP_NAME_MAX);
 		if (data->has_cron)
 			g_strlcpy(setup->with_cron, name, BACKUP_NAME_MAX);
 	}
@@ -317,6 +315,10 @@ complete_wanted(struct backup_setup *setup, const struct backup_config *config)
 		setup->wanted.keep = config->keep;
 	if (!setup->has_minute)
 		setup->wanted.minute = config->minute;
+	if (setup->has_minute || config->options.zone[0] == '\0')
+		times_local_zone(options->zone, sizeof(options->zone));
+	else
+		TEXT_COPY(options->zone, config->options.zone);
 	if (!setup->has_proofs)
 		(void)backup_proofs_parse(
 		    backup_proofs_text(&config->options), options);
@@ -407,10 +409,6 @@ decide_is_possible(const struct backup_setup *setup, struct why *why)
 		return why_fail(why,
 		    "%s is offline, so the directory cannot be tried there: start the node, or remove it",
 		    setup->silent);
-	if (setup->other_zone[0] != '\0')
-		return why_fail(why,
-		    "%s has another time zone than this node: give all nodes the same one, with timedatectl set-timezone",
-		    setup->other_zone);
 	return run->follows_region || backup_run_has_role(run, why);
 }
 
@@ -460,9 +458,8 @@ decide(const void *state, const struct driver_attempt *attempt, struct why *why)
 					   decide_action(setup, action) == 0,
 			.keeps_facts = action == BACKUP_SETUP_BACKUP };
 	why_set(why,
-	    "Backups of %s are set up, daily at %02u:%02u. gaussha backup list shows them.",
-	    setup->run.database, setup->wanted.minute / 60,
-	    setup->wanted.minute % 60);
+	    "Backups of %s are set up, daily at %s. gaussha backup list shows them.",
+	    setup->run.database, BACKUP_SCHEDULE_TEXT(&setup->wanted));
 	return (struct driver_step){ .verdict = DRIVER_DONE };
 }
 
@@ -472,9 +469,9 @@ summarize(const struct backup_setup *setup, struct summary *summary)
 	const struct backup_config *wanted = &setup->wanted;
 	size_t n = setup->run.facts.catalog.n;
 
-	summary_add(summary, "Action", "back up %s into %s, daily at %02u:%02u",
-	    setup->run.database, wanted->directory, wanted->minute / 60,
-	    wanted->minute % 60);
+	summary_add(summary, "Action", "back up %s into %s, daily at %s",
+	    setup->run.database, wanted->directory,
+	    BACKUP_SCHEDULE_TEXT(wanted));
 	if (setup->archiving.present[0] != '\0' && !setup->archiving.is_here)
 		summary_add(summary, "Nodes",
 		    "all archive into %s; THIS IS REPLACED: %.200s",

@@ -54,8 +54,6 @@ struct backup_setup {
 	struct why foreign; /* why the storage must not be changed, or "" */
 	/* Each of these is the name of a node with this problem, or "". */
 	char silent[BACKUP_NAME_MAX]; /* this node is offline */
-	/* This node has another time zone than the local one. */
-	char other_zone[BACKUP_NAME_MAX];
 	/*
 	 * This node has the cron job for backups from the manual of GaussHA
 	 * 0.6.0.

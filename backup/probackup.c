@@ -127,6 +127,14 @@ probackup_run(const struct instance *owner, const char *argv[],
 
 	owner_run_prepare(owner, argv, moment_after(moment_now(), timeout_ms),
 	    program, ret_tool);
+	/*
+	 * gs_probackup reads a backup's start time with the present offset of
+	 * the local zone, so after a change of the clocks it misses the backup.
+	 */
+	g_auto(GStrv) env = g_environ_setenv(
+	    g_strdupv((char **)ret_tool->env), "TZ", "UTC0", true);
+
+	ret_tool->env = (const char *const *)env;
 	ret_tool->keeps_end = true;
 	ret_tool->on_line = probackup_read_line;
 	ret_tool->context = report;

@@ -266,22 +266,81 @@ find_zone(const char *name)
 	return tz;
 }
 
+/* Sets TZ, or unsets it for NULL. Returns the former value, to be freed. */
+static char *
+swap_zone(const char *tz)
+{
+	char *former = g_strdup(getenv("TZ"));
+
+	(void)(tz != NULL ? setenv("TZ", tz, 1) : unsetenv("TZ"));
+	tzset();
+	return former;
+}
+
 bool
 times_parse(const char *text, struct timespec now, struct timespec *ret_time,
     struct why *why)
 {
 	const char *last = strrchr(text, ' ');
 	g_autofree char *tz = last != NULL ? find_zone(last + 1) : NULL;
-	g_autofree char *own = g_strdup(getenv("TZ"));
+	g_autofree char *own = NULL;
 	bool ok;
 
 	if (tz == NULL)
 		return parse_in_zone(text, strlen(text), now, ret_time, why);
-	(void)setenv("TZ", tz, 1);
+	own = swap_zone(tz);
 	ok = parse_in_zone(text, (size_t)(last - text), now, ret_time, why);
-	(void)(own != NULL ? setenv("TZ", own, 1) : unsetenv("TZ"));
-	tzset();
+	g_free(swap_zone(own));
 	return ok;
+}
+
+/* A copy of a zone's file has no name, but its last line is the zone's rule. */
+static char *
+read_zone(const char *path)
+{
+	g_autofree char *link = g_file_read_link(path, NULL), *bytes = NULL;
+	const char *name = text_after(link != NULL ? link : path, "/zoneinfo/");
+	gsize n;
+
+	if (name != NULL)
+		return g_strdup(name);
+	if (!g_file_get_contents(path, &bytes, &n, NULL))
+		return g_strdup("UTC0");
+	name = n > 0 ? memrchr(bytes, '\n', n - 1) : NULL;
+	return g_strchomp(g_strdup(name != NULL ? name + 1 : ""));
+}
+
+void
+times_local_zone(char *ret_zone, size_t size)
+{
+	const char *tz = getenv("TZ") != NULL ? getenv("TZ") : "/etc/localtime";
+	g_autofree char *zone = NULL;
+
+	tz += tz[0] == ':';
+	zone = tz[0] == '/' ? read_zone(tz)
+			    : g_strdup(tz[0] != '\0' ? tz : "UTC0");
+	if (zone[strspn(zone, TEXT_ALNUM "/_+-<>,.:")] != '\0' ||
+	    g_strlcpy(ret_zone, zone, size) >= size)
+		ret_zone[0] = '\0';
+}
+
+time_t
+times_last_daily(time_t now, unsigned minute, const char *zone)
+{
+	g_autofree char *own = swap_zone(zone[0] != '\0' ? zone : getenv("TZ"));
+	time_t as_utc = now - now % DAY_S + DAY_S + minute * 60L, times[2];
+
+	do {
+		const time_t before = as_utc - DAY_S;
+		struct tm tm = { 0 };
+
+		(void)localtime_r(&before, &tm);
+		if (find_local(as_utc, "", times) == 0)
+			times[0] = as_utc - tm.tm_gmtoff;
+		as_utc = before;
+	} while (times[0] > now);
+	g_free(swap_zone(own));
+	return times[0];
 }
 
 bool

@@ -26,6 +26,20 @@ bool times_parse(const char *text, struct timespec now,
  * ago". */
 bool times_is_relative(const char *text);
 
+/*
+ * Writes the local time zone as a value of TZ that means the same on another
+ * node: its name, or else its rule, such as "CST-8". Writes "" if it is
+ * unknown.
+ */
+void times_local_zone(char *ret_zone, size_t size);
+
+/*
+ * Returns the last moment until now at which a daily job was due in this zone,
+ * or in the local one for "". When the clocks are changed, a time that comes
+ * twice counts the first time, and a skipped one counts in the former offset.
+ */
+time_t times_last_daily(time_t now, unsigned minute, const char *zone);
+
 /* These return ret_text: "2026-01-31 12:00:00.5+08" in the local zone, or in
  * UTC. openGauss and times_parse() accept both. */
 const char *times_text(struct timespec time, char ret_text[TIMES_TEXT_MAX]);

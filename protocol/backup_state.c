@@ -149,6 +149,7 @@ backup_options_parse(const char *text, struct backup_options *ret_options)
 	};
 	read_word(text, "proofs", proofs, sizeof(proofs));
 	(void)backup_proofs_parse(proofs, ret_options);
+	read_word(text, "zone", ret_options->zone, sizeof(ret_options->zone));
 }
 
 void
@@ -159,6 +160,9 @@ backup_options_format(
 	    "proofs=%s full-every=%u archive-within=%u",
 	    backup_proofs_text(options), options->full_days,
 	    options->archive_s);
+	if (options->zone[0] != '\0')
+		(void)text_append(
+		    ret_text, BACKUP_TEXT_MAX, " zone=%s", options->zone);
 }
 
 bool
@@ -166,7 +170,8 @@ backup_options_equal(
     const struct backup_options *a, const struct backup_options *b)
 {
 	return strcmp(backup_proofs_text(a), backup_proofs_text(b)) == 0 &&
-	       a->full_days == b->full_days && a->archive_s == b->archive_s;
+	       a->full_days == b->full_days && a->archive_s == b->archive_s &&
+	       strcmp(a->zone, b->zone) == 0;
 }
 
 bool

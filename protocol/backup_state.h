@@ -20,6 +20,7 @@ struct why;
 #define BACKUP_TEXT_MAX      256
 #define BACKUP_DIRECTORY_MAX 128
 #define BACKUP_NAME_MAX      64
+#define BACKUP_ZONE_MAX      64
 #define BACKUP_KEEP_MAX      999
 #define BACKUP_FULL_DAYS_MAX 31
 /*
@@ -50,9 +51,8 @@ const char *backup_property_name(enum backup_property property,
 
 /*
  * The optional settings of backups, stored as "proofs=/scratch full-every=7
- * archive-within=60". They have their own property, because one value
- * has no room for two directories. A zeroed struct has the
- * defaults.
+ * archive-within=60 zone=Asia/Shanghai". They have their own property, because
+ * one value has no room for two directories. A zeroed struct has the defaults.
  */
 struct backup_options {
 	bool skips_proofs;
@@ -64,6 +64,9 @@ struct backup_options {
 	/* The limit for the age of unarchived commits; 0 if the user has chosen
 	 * none, so that BACKUP_ARCHIVE_DEFAULT_S applies. */
 	unsigned archive_s;
+	/* The schedule's time zone, as in TZ; "" for each node's own one. Since
+	 * 0.9.0. */
+	char zone[BACKUP_ZONE_MAX];
 };
 
 /* Parses "on", "off" or a directory into skips_proofs and proof_directory.
@@ -95,7 +98,8 @@ struct backup_config {
 	char directory[BACKUP_DIRECTORY_MAX];
 	char instance[BACKUP_NAME_MAX]; /* gs_probackup's --instance */
 	unsigned keep; /* number of good full backups to keep */
-	/* When the daily backup starts, in minutes after local midnight. */
+	/* When the daily backup starts, in minutes after midnight in
+	 * options.zone. */
 	unsigned minute;
 	int64_t since_s;               /* when the schedule was turned on */
 	bool is_off;                   /* the schedule is turned off */

@@ -513,6 +513,11 @@ plan_backup(const struct difference *it)
 		if (values[i] == NULL && strcmp(present, rows[i].fallback) != 0)
 			values[i] = rows[i].fallback;
 		differs |= values[i] != NULL && strcmp(values[i], present) != 0;
+		/* --at would move the schedule into this node's time zone. */
+		if (strcmp(rows[i].key, "at") == 0 &&
+		    it->present->items[CONFIG_BACKUP] != NULL &&
+		    g_strcmp0(values[i], present) == 0)
+			values[i] = NULL;
 	}
 	if (!differs)
 		return;

@@ -154,6 +154,26 @@ class Backups(Backing):
         self.await_rotation()
         self.await_findings()
 
+    def step_a_storage_that_hangs_after_its_check_is_reported(self):
+        with self.hanging(self.primary, f"{BACKUPS}/{self.ids[0]}"):
+            self.assertIn("does not respond", self.shell(self.primary, TIMER, check=False))
+            self.assertIn(self.primary, self.await_findings("backup_storage"))
+        self.make_due()
+        with self.hanging(self.chosen, f"{BACKUPS}/{self.ids[0]}"):
+            self.assertEqual(self.tick(), [self.other])
+        self.await_rotation()
+        self.await_findings()
+
+    def step_the_schedule_keeps_its_zone_on_every_node(self):
+        """In the nodes' own zone, this time of day follows the newest backup."""
+        minute = (self.listed()["backups"][-1]["started"] // 60 + 1) * 60
+        at = time.strftime("%H:%M", time.localtime(minute))
+        zone = f"AAA{-time.localtime().tm_gmtoff // 3600 + 3}"
+        self.shell(self.chosen, f"TZ={zone} gaussha backup setup {STORAGE} --at {at} --yes")
+        self.assertIn(f"daily at {at} {zone}.", self.shell(self.other, f"gaussha backup setup {STORAGE} --yes"))
+        self.stage.wait(lambda: time.time() > minute, 90, "that time has come")
+        self.assertEqual(self.tick(), [])
+
     def step_a_full_disk_costs_no_backup(self):
         self.shell(self.chosen, f"""mkdir /run/small
             mount -t tmpfs -o size=$(($(du -sm {CATALOG} | cut -f1) + 10))m none /run/small

@@ -92,6 +92,13 @@ class Archive(unittest.TestCase):
         self.assertEqual(list(found.values()), ["old"])
         self.assertRegex(next(iter(found)), rf"^{NAME}\.\d{{8}}T\d{{6}}$")
 
+    def test_the_time_in_a_name_is_in_utc(self):
+        self.archive("old")
+        earliest = time.strftime(f"{NAME}.%Y%m%dT%H%M%S", time.gmtime())
+        with mock.patch.dict(os.environ, TZ="PST8"):
+            self.archive("new")
+        self.assertGreaterEqual(max(self.archived()), earliest)
+
     def test_files_that_are_replaced_in_one_second_are_all_kept(self):
         for text in "abcd":
             self.assertEqual(self.archive(text).returncode, 0)

@@ -153,7 +153,13 @@ the_threads_leave_the_busy_processors_and_one_more(void)
 	CHECK_EQ(decide_probackup_threads(256, 0), PROBACKUP_THREADS_MAX);
 }
 
-CHECK_CASES(zstd_is_used_if_gs_probackup_has_it,
+static void
+gs_probackup_runs_in_utc(void)
+{
+	CHECK(makes("[ \"$TZ\" = UTC0 ] || exit 1\n"));
+}
+
+CHECK_CASES(gs_probackup_runs_in_utc, zstd_is_used_if_gs_probackup_has_it,
     the_threads_leave_the_busy_processors_and_one_more,
     the_first_error_is_reported_amid_megabytes_of_progress,
     a_full_disk_is_named, a_backup_needs_the_whole_checkpoint_of_mot,

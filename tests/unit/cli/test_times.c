@@ -4,8 +4,10 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "lib/file.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
+#include "tests/unit/scratch.h"
 
 #define NOON   1769860800 /* 2026-01-31 12:00:00 UTC */
 #define BERLIN "CET-1CEST,M3.5.0,M10.5.0/3"
@@ -109,6 +111,75 @@ a_zone_is_read_by_its_name(void)
 	    understand("CST-8", "2026-01-31 14:05 Asia/Nowhere"), "time zone");
 }
 
-CHECK_CASES(a_zone_is_read_by_its_name,
+static const char *
+last_daily(const char *now, unsigned minute, const char *zone)
+{
+	static char text[TIMES_TEXT_MAX];
+	struct timespec time = { 0 };
+
+	CHECK(times_parse(now, time, &time, NULL));
+	time.tv_sec = times_last_daily(time.tv_sec, minute, zone);
+	return times_utc(time, text);
+}
+
+static void
+a_daily_time_is_the_same_moment_on_all_nodes(void)
+{
+	CHECK_EQ(setenv("TZ", "PST8", 1), 0);
+	CHECK_STR(last_daily("2026-01-31 18:00Z", 120, "CST-8"),
+	    "2026-01-31 18:00:00+00");
+	CHECK_STR(last_daily("2026-01-31 17:59Z", 120, "CST-8"),
+	    "2026-01-30 18:00:00+00");
+	CHECK_STR(last_daily("2026-01-31 00:00Z", 1439, "AAA12"),
+	    "2026-01-30 11:59:00+00");
+	CHECK_STR(
+	    last_daily("2026-01-31 18:00Z", 120, ""), "2026-01-31 10:00:00+00");
+}
+
+static void
+a_daily_time_comes_once_when_the_clocks_are_changed(void)
+{
+	CHECK_STR(last_daily("2026-03-29 01:29Z", 150, BERLIN),
+	    "2026-03-28 01:30:00+00");
+	CHECK_STR(last_daily("2026-03-29 12:00Z", 150, BERLIN),
+	    "2026-03-29 01:30:00+00");
+	CHECK_STR(last_daily("2026-03-30 00:30Z", 150, BERLIN),
+	    "2026-03-30 00:30:00+00");
+	CHECK_STR(last_daily("2026-10-25 00:30Z", 150, BERLIN),
+	    "2026-10-25 00:30:00+00");
+	CHECK_STR(last_daily("2026-10-26 01:29Z", 150, BERLIN),
+	    "2026-10-25 00:30:00+00");
+}
+
+static const char *
+local_zone(const char *tz)
+{
+	static char zone[64];
+
+	CHECK_EQ(setenv("TZ", tz, 1), 0);
+	times_local_zone(zone, sizeof(zone));
+	return zone;
+}
+
+static void
+the_local_zone_is_a_name_or_a_rule(void)
+{
+	struct scratch scratch = scratch_make();
+	const char *path = PATH_OF("%s/localtime", scratch.datadir);
+
+	CHECK_STR(local_zone(":Asia/Shanghai"), "Asia/Shanghai");
+	CHECK_STR(local_zone("A keep=1"), "");
+	CHECK_STR(local_zone(path), "UTC0");
+	CHECK_EQ(symlink("../usr/share/zoneinfo/Europe/Berlin", path), 0);
+	CHECK_STR(local_zone(path), "Europe/Berlin");
+	CHECK_EQ(unlink(path), 0);
+	scratch_file(&scratch, "localtime", "TZif2\n\1\n" BERLIN "\n");
+	CHECK_STR(local_zone(path), BERLIN);
+	scratch_drop(&scratch);
+}
+
+CHECK_CASES(a_daily_time_is_the_same_moment_on_all_nodes,
+    a_daily_time_comes_once_when_the_clocks_are_changed,
+    the_local_zone_is_a_name_or_a_rule, a_zone_is_read_by_its_name,
     times_are_understood_as_people_type_them, what_is_not_one_moment_is_refused,
     a_change_of_the_clocks_needs_the_zone)

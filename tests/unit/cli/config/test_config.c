@@ -235,6 +235,9 @@ a_section_is_complete(void)
 	    planned(NODES "backup: {directory: /b, keep: 7, at: '03:00'}"), "");
 	CHECK_STR(planned(NODES "backup: {directory: /b, keep: 7}"),
 	    "gaussha backup setup /b --keep 7 --at 02:00" END);
+	CHECK_STR(
+	    planned(NODES "backup: {directory: /b, keep: 8, at: '03:00'}"),
+	    "gaussha backup setup /b --keep 8" END);
 	observe(
 	    "nodes: {n1: , n2: }\nparameters: {sync_standbys: 1, sync_least: 0}\n");
 	CHECK_STR(planned("nodes: {n1: , n2: }\nparameters: {}\n"), "");
