@@ -159,7 +159,7 @@ class Backups(Backing):
             self.assertIn("does not respond", self.shell(self.primary, TIMER, check=False))
             self.assertIn(self.primary, self.await_findings("backup_storage"))
         self.make_due()
-        with self.hanging(self.chosen, f"{BACKUPS}/{self.ids[0]}"):
+        with self.hanging(self.chosen, f"{BACKUPS}/{self.ids[-1]}"):
             self.assertEqual(self.tick(), [self.other])
         self.await_rotation()
         self.await_findings()
@@ -170,7 +170,8 @@ class Backups(Backing):
         at = time.strftime("%H:%M", time.localtime(minute))
         zone = f"AAA{-time.localtime().tm_gmtoff // 3600 + 3}"
         self.shell(self.chosen, f"TZ={zone} gaussha backup setup {STORAGE} --at {at} --yes")
-        self.assertIn(f"daily at {at} {zone}.", self.shell(self.other, f"gaussha backup setup {STORAGE} --yes"))
+        self.assertIn(f"daily at {at} {zone}.",
+                      self.shell(self.other, f"gaussha backup setup {STORAGE} --yes"))
         self.stage.wait(lambda: time.time() > minute, 90, "that time has come")
         self.assertEqual(self.tick(), [])
 
