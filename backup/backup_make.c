@@ -184,7 +184,7 @@ run_probackup(struct backup_attempt *attempt, struct why *why)
 		port, "-d", "postgres", "-w",
 		probackup_compression(&storage->owner), "--progress",
 		PATH_OF("--threads=%u", probackup_threads()), timeout,
-		externals, note, NULL };
+		PROBACKUP_VALIDATION, externals, note, NULL };
 	struct run tool;
 	bool ok;
 
@@ -207,28 +207,6 @@ run_probackup(struct backup_attempt *attempt, struct why *why)
 	if (report->error[0] != '\0' && !tool.timed_out)
 		why_set(why, "gs_probackup has failed: %s", report->error);
 	return false;
-}
-
-/*
- * Changes a backup's status from OK to ERROR, so that no restore uses it and
- * the next deletion of old backups removes it.
- */
-static void
-mark_as_failed(const char *directory)
-{
-	static const char good[] = "\nstatus = OK\n";
-	char text[8192];
-	const char *status =
-	    small_file_read(directory, "backup.control", text, sizeof(text)) > 0
-		? strstr(text, good)
-		: NULL;
-
-	if (status == NULL)
-		return;
-	g_autofree char *changed = g_strdup_printf("%.*s\nstatus = ERROR\n%s",
-	    (int)(status - text), text, status + strlen(good));
-	(void)small_file_write(
-	    directory, "backup.control", changed, strlen(changed));
 }
 
 /*
@@ -322,13 +300,16 @@ verify(const struct backup_attempt *attempt, struct why *why)
 
 	AS_OWNER_OR(&storage->owner, return owner_fail(why));
 	if (is_undisturbed) {
+		why_set(why, "%s", attempt->report.error);
 		/* A tablespace may be newer than gs_probackup's options. */
-		if (backup_tablespaces_lacks_any(directory, why))
+		if (attempt->report.is_damaged ||
+		    backup_tablespaces_lacks_any(directory, why))
 			why_prefix(why, "the new backup is not usable");
 		else if (has_mot_tables(directory, why))
 			return true;
 	}
-	mark_as_failed(directory);
+	/* No restore uses it then, and the next deletion removes it. */
+	probackup_set_status(directory, "ERROR");
 	return false;
 }
 

@@ -12,11 +12,12 @@
 #include "lib/translate.h"
 
 /*
- * gs_probackup validates a backup before it unpacks anything, and these words
- * are from its messages about a failed validation.
+ * These words are from gs_probackup's messages about a failed validation, and
+ * about the file with the pages' positions, which only the unpacking reads.
  */
-#define DAMAGE                                                                 \
-	" is (corrupt|orphan|not valid)| has status: |Cannot get file list|validation failed|Invalid CRC"
+#define DAMAGE                                                                                            \
+	" is (corrupt|orphan|not valid)| has status: |Cannot get file list|validation failed|Invalid CRC" \
+	"|header file|[Hh]eader map|metadata decompression"
 
 /* All idle processors but one, and at least half of all. */
 unsigned
@@ -85,7 +86,8 @@ void
 probackup_read_line(void *context, const char *line)
 {
 	struct probackup_report *report = context;
-	const char *error = strstr(line, "ERROR: ");
+	const char *crc = strstr(line, "Invalid CRC of backup file");
+	const char *error = crc != NULL ? crc : text_after(line, "ERROR: ");
 	const char *id = strstr(line, ", backup ID: ");
 	const char *parent = strstr(line, "Parent backup: ");
 	struct probackup_position position;
@@ -107,13 +109,31 @@ probackup_read_line(void *context, const char *line)
 		(void)sscanf(
 		    parent, "Parent backup: %15[0-9A-Z]", report->parent);
 	if (error != NULL && report->error[0] == '\0') {
-		TEXT_COPY(report->error, error + strlen("ERROR: "));
+		TEXT_COPY(report->error, error);
 		report->is_damaged =
 		    g_regex_match_simple(DAMAGE, error, G_REGEX_RAW, 0);
 	}
 	if (strstr(line, "No space left on device") != NULL ||
 	    strstr(line, "Disk quota exceeded") != NULL)
 		report->is_disk_full = true;
+}
+
+void
+probackup_set_status(const char *directory, const char *status)
+{
+	static const char good[] = "\nstatus = OK\n";
+	static char text[PROBACKUP_CONTROL_MAX];
+	const char *at =
+	    small_file_read(directory, "backup.control", text, sizeof(text)) > 0
+		? strstr(text, good)
+		: NULL;
+
+	if (at == NULL)
+		return;
+	g_autofree char *changed = g_strdup_printf("%.*s\nstatus = %s\n%s",
+	    (int)(at - text), text, status, at + strlen(good));
+	(void)small_file_write(
+	    directory, "backup.control", changed, strlen(changed));
 }
 
 bool

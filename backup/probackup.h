@@ -14,7 +14,16 @@ struct run;
 struct why;
 
 #define PROBACKUP_ID_MAX      16
+#define PROBACKUP_CONTROL_MAX (256 * 1024UL) /* of backup.control */
 #define PROBACKUP_THREADS_MAX 32
+
+/*
+ * gs_probackup checks each page as it copies it, so each file's CRC proves the
+ * stored pages without decompressing them. A wrong CRC is only a warning, which
+ * the catalog's settings must not hide.
+ */
+#define PROBACKUP_VALIDATION                                                   \
+	"--skip-block-validation", "--log-level-console=info"
 
 /* Returns how many threads a backup or a restore may use. Pure. */
 unsigned decide_probackup_threads(unsigned nprocessors, double load);
@@ -44,7 +53,8 @@ struct probackup_report {
 	char parent[PROBACKUP_ID_MAX]; /* id of an incremental backup's base */
 	/* The first error message, because the later ones follow from it. */
 	char error[400];
-	bool is_damaged; /* that error says that the backup is damaged */
+	/* That error says that the backup is damaged, even with exit code 0. */
+	bool is_damaged;
 	bool is_disk_full;
 	/* Set by the caller of a backup on a standby. */
 	const char *primary, *database;
@@ -52,6 +62,9 @@ struct probackup_report {
 
 /* Adds a line to a struct probackup_report, and shows the progress in it. */
 void probackup_read_line(void *report, const char *line);
+
+/* Replaces the status OK of the backup in this directory. */
+void probackup_set_status(const char *directory, const char *status);
 
 /* Runs gs_probackup as the owner. *ret_tool has the end of its output. */
 bool probackup_run(const struct instance *owner, const char *argv[],

@@ -30,7 +30,7 @@
 #define TARGET      DATA_FILE_TARGET
 #define RETIRED     DATA_FILE_RESTORED_TO
 #define CONTROL     "backup.control"
-#define CONTROL_MAX ((size_t)256 * 1024)
+#define CONTROL_MAX PROBACKUP_CONTROL_MAX
 #define MATCH       (FNM_PATHNAME | FNM_PERIOD)
 #define MB          (1024 * 1024)
 
@@ -259,11 +259,13 @@ make_mirror(const struct restore *restore, const char *mirror, struct why *why)
 }
 
 /*
- * Copies gs_probackup's verdict on corrupt backups into the real catalog.
- * Returns false if there is none, or if it cannot be written.
+ * Copies gs_probackup's verdict on corrupt backups into the real catalog. It
+ * gives none for a wrong CRC or for damaged page headers; then the error has
+ * the backup's path, or none at all. Returns false if no verdict was written.
  */
 static bool
-pass_on_damage(const struct restore *restore, const char *mirror)
+pass_on_damage(
+    const struct restore *restore, const char *mirror, const char *error)
 {
 	const struct backup_place *place = &restore->source.place;
 	const char *backups = PATH_OF("%s/backups/%s", mirror, place->instance);
@@ -274,9 +276,13 @@ pass_on_damage(const struct restore *restore, const char *mirror)
 	DIRECTORY_EACH (id, backups) {
 		const char *copy = PATH_OF("%s/%s", backups, id.name);
 		const char *real = PATH_OF("%s/%s", place->backups, id.name);
-		const ssize_t n =
-		    small_file_read(copy, CONTROL, control, CONTROL_MAX);
+		ssize_t n;
 
+		if (strstr(error, copy) != NULL ||
+		    (strstr(error, "metadata decompression") != NULL &&
+			strcmp(id.name, restore->source.backup.id) == 0))
+			probackup_set_status(copy, "CORRUPT");
+		n = small_file_read(copy, CONTROL, control, CONTROL_MAX);
 		if (n > 0 && (strstr(control, "\nstatus = CORRUPT") != NULL ||
 				 strstr(control, "\nstatus = ORPHAN") != NULL))
 			is_noted |= small_file_write(
@@ -298,7 +304,7 @@ run_probackup(const struct restore *restore, const char *argv[],
 	ok = probackup_run(
 	    &restore->present, argv, BACKUP_LONG_MS, &tool, &report, why);
 	progress_end();
-	if (ok)
+	if (ok && !report.is_damaged)
 		return true;
 	if (report.error[0] != '\0')
 		why_set(why, "%s", report.error);
@@ -306,7 +312,7 @@ run_probackup(const struct restore *restore, const char *argv[],
 	why_prefix(why, "gs_probackup cannot unpack the backup %s",
 	    restore->source.backup.id);
 	/* The next attempt skips a backup that is marked as corrupt. */
-	if (*ret_is_damaged && pass_on_damage(restore, mirror) &&
+	if (*ret_is_damaged && pass_on_damage(restore, mirror, report.error) &&
 	    !restore->order.is_trial)
 		(void)TEXT_APPEND(why->text,
 		    _(" Repeat the command to use an earlier backup"));
@@ -375,6 +381,7 @@ unpack(const struct restore *restore, const struct restore_layout *layout,
 	const char *const fixed[] = { "gs_probackup", "restore", "-B", mirror,
 		"--instance", source->place.instance, "-i", source->backup.id,
 		"-D", restore->restored.datadir, "--progress",
+		PROBACKUP_VALIDATION,
 		PATH_OF("--threads=%u", probackup_threads()) };
 	bool uses_own_wal;
 

@@ -123,6 +123,17 @@ class RestoreProof(ProofCase):
         self.assertEqual(self.leftovers(self.standby()), [])
         self.assertEqual(self.sql("select count(*) from orders", node=self.standby()), "5000")
 
+    def step_a_changed_byte_in_any_stored_file_marks_the_backup_as_corrupt(self):
+        """gs_probackup only warns of a wrong CRC.  The stand-in stores no page headers."""
+        control = f"{self.backup}backup.control"
+        kinds = ["database/PG_VERSION", "database/base/*/[0-9]*[0-9]", "external_directories/*"]
+        for kind in kinds + ([] if database.is_double(self.lab) else ["page_header_map"]):
+            path = self.own("n1", f"find {self.backup}{kind} -type f -size +0").split()[0]
+            self.own("n1", f"cp {path} {SHARED}/sound; printf '?' | dd of={path} conv=notrunc")
+            self.assertIn("cannot unpack the backup", self.gaussha("restore", "--trial", status=1))
+            self.assertIn("status = CORRUPT", self.own("n1", f"cat {control}"))
+            self.own("n1", f"mv {SHARED}/sound {path}; sed -i 's/= CORRUPT/= OK/' {control}")
+
     def step_a_file_list_that_leads_outside_is_refused(self):
         files = f"{self.backup}backup_content.control"
         self.own("n1", f"sed -i.sound 's,\"path\":\"PG_VERSION\",\"path\":\"../PG_VERSION\",' {files}")

@@ -102,6 +102,15 @@ a_tablespace_that_was_created_meanwhile_fails_the_backup(void)
 }
 
 static void
+a_wrong_crc_fails_the_backup_although_gs_probackup_succeeds(void)
+{
+	CHECK(!makes(
+	    "echo 'WARNING: Invalid CRC of backup file \"pg_clog/0\" : 1. Expected 2'\n"));
+	CHECK_HAS(why.text, "pg_clog/0");
+	CHECK_HAS(control, "status = ERROR");
+}
+
+static void
 a_new_role_or_a_restart_fails_the_backup(void)
 {
 	static const char *const changes[] = { STATE("2", "1"), /* primary */
@@ -164,5 +173,6 @@ CHECK_CASES(gs_probackup_runs_in_utc, zstd_is_used_if_gs_probackup_has_it,
     the_first_error_is_reported_amid_megabytes_of_progress,
     a_full_disk_is_named, a_backup_needs_the_whole_checkpoint_of_mot,
     a_tablespace_that_was_created_meanwhile_fails_the_backup,
+    a_wrong_crc_fails_the_backup_although_gs_probackup_succeeds,
     a_new_role_or_a_restart_fails_the_backup,
     the_positions_of_both_releases_are_read)

@@ -37,7 +37,11 @@ a_failure_of_the_node_is_not_blamed_on_the_backup(void)
 	CHECK(blames_backup("ERROR: Backup T3X9QK is corrupt."));
 	CHECK(!blames_backup(
 	    "ERROR: Cannot write to file \"x\": Input/output error"));
-	CHECK(!blames_backup("WARNING: Invalid CRC"));
+	CHECK(!blames_backup("WARNING: Backup T3X9QK has status: DONE"));
+	CHECK(blames_backup(
+	    "WARNING: Invalid CRC of backup file \"x\" : 1. Expected 2"));
+	CHECK(blames_backup(
+	    "ERROR: An error occured during metadata decompression for file \"x\": data error"));
 }
 
 static void
