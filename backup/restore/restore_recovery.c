@@ -45,6 +45,12 @@
 #define STALL_H    6
 #define STARTS_MAX 3
 
+/*
+ * A trial is deleted anyway, but its check sets hint bits in most pages. The
+ * server still repairs torn pages from the backup's double write files.
+ */
+#define DISPOSABLE "fsync = off\nenable_double_write = off\n"
+
 #define ADDED_MAX (4 * PATH_MAX)
 
 static char text[CONF_FILE_HBA_MAX + ADDED_MAX];
@@ -268,8 +274,9 @@ write_isolated(const struct restore *restore, struct why *why)
 	if (!check_result(instance, "postgresql.conf", n, why))
 		return false;
 	format_isolation(instance, added);
-	if (conf_value_is_on(conf_text_get(own, "archive_mode").value) &&
-	    !restore->order.is_trial)
+	if (restore->order.is_trial)
+		(void)TEXT_APPEND(added, DISPOSABLE);
+	else if (conf_value_is_on(conf_text_get(own, "archive_mode").value))
 		(void)TEXT_APPEND(added, "archive_mode = on\n");
 	if (!restore->facts.is_in_place)
 		(void)TEXT_APPEND(added, TABLESPACE_NAME_SETTING " = '%s'\n",
