@@ -122,7 +122,8 @@ backup_lower_priority(int nice, int oom_score)
 {
 	g_autoptr(BackupStream) file = fopen("/proc/self/oom_score_adj", "we");
 
-	(void)setpriority(PRIO_PROCESS, 0, nice);
+	(void)setpriority(
+	    PRIO_PROCESS, 0, MAX(nice, getpriority(PRIO_PROCESS, 0)));
 	if (file != NULL)
 		fprintf(file, "%d", oom_score);
 }

@@ -67,6 +67,10 @@ bool backup_disk_measure(const struct instance *owner, const char *directory,
 bool backup_system_run(
     const struct instance *owner, const char *const argv[], struct why *why);
 
+/* The same as in the timer's unit. */
+#define BACKUP_NICE      10
+#define BACKUP_OOM_SCORE 500
+
 /* Lets the node's database come before this process and its children. */
 void backup_lower_priority(int nice, int oom_score);
 

@@ -335,6 +335,7 @@ backup_make(const struct backup_storage *storage,
 
 	if (!mot_files_are_supported(&storage->owner, why))
 		return false;
+	backup_lower_priority(BACKUP_NICE, BACKUP_OOM_SCORE);
 	if (facts->config.options.full_days <= 1)
 		return try_backup(&attempt, why);
 	attempt.base = decide_increment_base(facts, attempt.origin, why);

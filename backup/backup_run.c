@@ -22,9 +22,6 @@
 #define LOCK_MS 10000
 /* The remote call's timeout, near its maximum: a job has its own deadlines. */
 #define JOB_S (12 * 24 * 3600)
-/* The same as in the timer's unit. */
-#define JOB_NICE      10
-#define JOB_OOM_SCORE 500
 
 bool
 backup_run_observe_roles(struct backup_run *run, struct why *why)
@@ -580,7 +577,7 @@ serve_job(const void *arguments, struct json *data, struct why *why)
 	static struct backup_run run;
 	bool ok;
 
-	backup_lower_priority(JOB_NICE, JOB_OOM_SCORE);
+	backup_lower_priority(BACKUP_NICE, BACKUP_OOM_SCORE);
 	TEXT_COPY(run.database, request->database);
 	if (!backup_storage_call(
 		try_storage, &run, BACKUP_STALL_MS, &ok, sizeof(ok)))

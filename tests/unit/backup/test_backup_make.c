@@ -71,6 +71,13 @@ the_first_error_is_reported_amid_megabytes_of_progress(void)
 }
 
 static void
+the_database_comes_before_every_backup(void)
+{
+	CHECK(makes(
+	    "[ $(nice) -ge 10 ]; grep -x 500 /proc/self/oom_score_adj\n"));
+}
+
+static void
 a_full_disk_is_named(void)
 {
 	CHECK(!makes(
@@ -171,7 +178,8 @@ gs_probackup_runs_in_utc(void)
 CHECK_CASES(gs_probackup_runs_in_utc, zstd_is_used_if_gs_probackup_has_it,
     the_threads_leave_the_busy_processors_and_one_more,
     the_first_error_is_reported_amid_megabytes_of_progress,
-    a_full_disk_is_named, a_backup_needs_the_whole_checkpoint_of_mot,
+    the_database_comes_before_every_backup, a_full_disk_is_named,
+    a_backup_needs_the_whole_checkpoint_of_mot,
     a_tablespace_that_was_created_meanwhile_fails_the_backup,
     a_wrong_crc_fails_the_backup_although_gs_probackup_succeeds,
     a_new_role_or_a_restart_fails_the_backup,
