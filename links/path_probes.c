@@ -4,6 +4,7 @@
 #include <sys/param.h>
 #include <sys/socket.h>
 
+#include "lib/array.h"
 #include "links/link_watch.h"
 #include "protocol/messages.h"
 
@@ -169,9 +170,7 @@ path_mtu_record(struct path_mtu *path, const struct probe_message *message)
 static void
 blame_stall(struct narrow *narrow)
 {
-	for (unsigned i = 0; i < CONFIG_ADDRESSES_MAX; i++) {
-		struct path_mtu *path = &narrow->paths[i];
-
+	EACH_OF (path, narrow->paths, CONFIG_ADDRESSES_MAX) {
 		if (path->limit == 0 || path->limit_ticks >= ADAPT_TICKS)
 			continue;
 		path->limit_ticks = 0;

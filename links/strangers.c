@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "links/strangers.h"
 
+#include "lib/array.h"
 #include "lib/text.h"
 #include "lib/why.h"
 #include "links/link_text.h"
@@ -147,9 +148,7 @@ strangers_text(const struct strangers *strangers, const struct config *config,
     struct moment now, struct why *ret_why)
 {
 	ret_why->text[0] = '\0';
-	for (unsigned i = 0; i < STRANGERS_MAX; i++) {
-		const struct stranger *stranger = &strangers->all[i];
-
+	EACH_OF (stranger, strangers->all, STRANGERS_MAX) {
 		if (!is_heard(stranger, now) ||
 		    moment_between_ms(stranger->since, stranger->last) <
 			LASTING_MS)

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "lib/array.h"
 #include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -146,9 +147,8 @@ bool
 param_read(const struct param *rows, size_t nrows,
     const char *(*lookup)(const char *name), void *ret_values, struct why *why)
 {
-	for (size_t i = 0; i < nrows; i++)
-		if (!param_read_one(
-			&rows[i], lookup(rows[i].name), ret_values, why))
+	EACH_OF (row, rows, nrows)
+		if (!param_read_one(row, lookup(row->name), ret_values, why))
 			return false;
 	return true;
 }
@@ -158,10 +158,9 @@ param_read_what_fits(const struct param *rows, size_t nrows,
     const char *(*lookup)(const char *name), void *ret_values, struct why *why)
 {
 	why_set(why, "%s", "");
-	for (size_t i = 0; i < nrows; i++)
-		if (!param_read_one(
-			&rows[i], lookup(rows[i].name), ret_values, why) &&
-		    !param_read_one(&rows[i], NULL, ret_values, NULL))
+	EACH_OF (row, rows, nrows)
+		if (!param_read_one(row, lookup(row->name), ret_values, why) &&
+		    !param_read_one(row, NULL, ret_values, NULL))
 			return false;
 	return true;
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "lib/array.h"
 #include "quorumd/decide_tie.h"
 #include "quorumd/declaration.h"
 
@@ -86,9 +87,8 @@ has_all_echoes(
 {
 	uint32_t reported = 0;
 
-	for (unsigned i = 0; i < facts->qdevice.nechoes; i++)
-		reported |= config_set(
-		    &facts->config, &facts->qdevice.echoes[i].node, 1);
+	EACH_OF (echo, facts->qdevice.echoes, facts->qdevice.nechoes)
+		reported |= config_set(&facts->config, &echo->node, 1);
 	return (keeper->members & ~facts->members & ~reported) == 0;
 }
 
@@ -118,8 +118,8 @@ fill_keeper_state(const struct facts *facts, struct moment now,
 		    reported->has_primary, facts->config.self };
 	keeper->heard = now;
 	keeper->sent = moment_after(now, -reported->lease_ms - VOTE_GUARD_MS);
-	for (unsigned i = 0; i < reported->nechoes; i++)
-		apply_echo(facts, &reported->echoes[i], keeper);
+	EACH_OF (echo, reported->echoes, reported->nechoes)
+		apply_echo(facts, echo, keeper);
 	if (has_all_echoes(facts, keeper)) {
 		keeper->are_fenced =
 		    is_fresh && are_fenced(facts, reported->fenced);
@@ -410,10 +410,9 @@ have_answered(const struct setting *setting, const struct gateway gateways[],
 {
 	unsigned n = 0;
 
-	for (unsigned i = 0; i < setting->ngateways; i++)
-		n += moment_is_set(gateways[i].first) &&
-		     gateways[i].first.ms <= from.ms &&
-		     gateways[i].last.ms >= to.ms;
+	EACH_OF (gateway, gateways, setting->ngateways)
+		n += moment_is_set(gateway->first) &&
+		     gateway->first.ms <= from.ms && gateway->last.ms >= to.ms;
 	return n >= setting->needed;
 }
 
@@ -427,10 +426,10 @@ reached_since(const struct setting *setting, const struct gateway gateways[],
 {
 	struct moment since = now;
 
-	for (unsigned i = 0; i < setting->ngateways; i++)
-		if (have_answered(setting, gateways, gateways[i].first,
-			gateways[i].first))
-			since = moment_earlier(since, gateways[i].first);
+	EACH_OF (gateway, gateways, setting->ngateways)
+		if (have_answered(
+			setting, gateways, gateway->first, gateway->first))
+			since = moment_earlier(since, gateway->first);
 	return since;
 }
 
@@ -443,11 +442,11 @@ reached_last(const struct setting *setting, const struct gateway gateways[])
 {
 	struct moment last = { 0 };
 
-	for (unsigned i = 0; i < setting->ngateways; i++)
+	EACH_OF (gateway, gateways, setting->ngateways)
 		if (have_answered(setting, gateways,
-			moment_after(gateways[i].last, -MESSAGE_MS),
-			gateways[i].last))
-			last = moment_later(last, gateways[i].last);
+			moment_after(gateway->last, -MESSAGE_MS),
+			gateway->last))
+			last = moment_later(last, gateway->last);
 	return last;
 }
 

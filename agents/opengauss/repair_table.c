@@ -5,6 +5,7 @@
 
 #include "agents/opengauss/facts.h"
 #include "agents/opengauss/repair_rules.h"
+#include "lib/array.h"
 #include "lib/text.h"
 
 /*
@@ -71,15 +72,10 @@ static const struct repair_transition repair_transitions[] = {
 const struct repair_transition *
 decide_repair(const struct agent_facts *facts)
 {
-	for (size_t i = 0;
-	     i < sizeof(repair_transitions) / sizeof(repair_transitions[0]);
-	     i++) {
-		const struct repair_transition *row = &repair_transitions[i];
-
+	ARRAY_EACH (row, repair_transitions)
 		if (row->step == facts->memory.repair &&
 		    decide_repair_event(row->event, facts))
 			return row;
-	}
 	return NULL;
 }
 

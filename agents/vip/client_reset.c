@@ -12,6 +12,7 @@
 #include "agents/vip/netlink.h"
 #include "agents/vip/observe.h"
 #include "lib/arp_ndisc.h"
+#include "lib/array.h"
 #include "lib/file.h"
 #include "lib/sock_diag.h"
 #include "protocol/tcp_list.h"
@@ -187,10 +188,10 @@ client_reset_listen(
 	bool all = true;
 
 	reset->ip = facts->target.ip;
-	for (unsigned i = 0; i < facts->nholders; i++) {
+	EACH_OF (holder, facts->holders, facts->nholders) {
 		struct reset_listener *listener =
 		    &reset->listeners[reset->nlisteners];
-		const struct link *link = &facts->holders[i].link;
+		const struct link *link = &holder->link;
 
 		/*
 		 * Skip an interface without hardware addresses: a reset is sent
@@ -215,9 +216,9 @@ client_reset_listen(
 void
 client_reset_close(struct client_reset *reset)
 {
-	for (unsigned i = 0; i < reset->nlisteners; i++) {
-		file_close(&reset->listeners[i].segments.fd);
-		file_close(&reset->listeners[i].neighbours.fd);
+	EACH_OF (listener, reset->listeners, reset->nlisteners) {
+		file_close(&listener->segments.fd);
+		file_close(&listener->neighbours.fd);
 	}
 	reset->nlisteners = 0;
 }
@@ -301,9 +302,7 @@ wait_for_event(struct client_reset *reset, int events, struct moment until)
 	int64_t left = moment_left_ms(until, moment_now());
 
 	fds[nfds++] = (struct pollfd){ .fd = events, .events = POLLIN };
-	for (unsigned i = 0; i < reset->nlisteners; i++) {
-		struct reset_listener *listener = &reset->listeners[i];
-
+	EACH_OF (listener, reset->listeners, reset->nlisteners) {
 		fds[nfds++] =
 		    (struct pollfd){ listener->segments.fd, POLLIN, 0 };
 		fds[nfds++] =
@@ -323,9 +322,9 @@ answer_all(struct client_reset *reset, int events, struct moment end)
 
 	if (!is_address_still_absent(events, ip, end))
 		return false;
-	for (unsigned i = 0; i < reset->nlisteners; i++)
-		if (receive_claim(&reset->listeners[i], ip) ||
-		    !answer_segment(&reset->listeners[i], events, ip, end))
+	EACH_OF (listener, reset->listeners, reset->nlisteners)
+		if (receive_claim(listener, ip) ||
+		    !answer_segment(listener, events, ip, end))
 			return false;
 	return true;
 }
@@ -366,9 +365,9 @@ client_reset_begin(
 	if (lock_fd < 0)
 		return why_fail(
 		    why, "without a lock file, a later start could not end it");
-	for (unsigned i = 0; i < own.nlisteners; i++) {
-		keep[nkeep++] = &own.listeners[i].segments.fd;
-		keep[nkeep++] = &own.listeners[i].neighbours.fd;
+	EACH_OF (listener, own.listeners, own.nlisteners) {
+		keep[nkeep++] = &listener->segments.fd;
+		keep[nkeep++] = &listener->neighbours.fd;
 	}
 	side = background_start("vip-farewell", LIFETIME_S, keep, nkeep, why);
 	if (side != 0)

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "agents/vip/facts.h"
+#include "lib/array.h"
 #include "lib/why.h"
 
 static bool
@@ -29,9 +30,7 @@ best_network(const struct vip_facts *facts, int index)
 {
 	const struct network *best = NULL;
 
-	for (unsigned i = 0; i < facts->nnetworks; i++) {
-		const struct network *network = &facts->networks[i];
-
+	EACH_OF (network, facts->networks, facts->nnetworks) {
 		if (index != 0 && network->link.index != index)
 			continue;
 		if (best == NULL || is_better(network, best))
@@ -234,9 +233,9 @@ has_failed_recently(const char *node, const struct node_attribute marks[],
 {
 	int64_t failed_s = 0;
 
-	for (unsigned i = 0; i < nmarks; i++)
-		if (strcmp(marks[i].node, node) == 0)
-			failed_s = strtoll(marks[i].value, NULL, 10);
+	EACH_OF (mark, marks, nmarks)
+		if (strcmp(mark->node, node) == 0)
+			failed_s = strtoll(mark->value, NULL, 10);
 	return failed_s <= now_s && failed_s > now_s - ELSEWHERE_S;
 }
 

@@ -7,6 +7,7 @@
 
 #include "agents/vip/netlink.h"
 #include "lib/arp_ndisc.h"
+#include "lib/array.h"
 #include "lib/file.h"
 #include "lib/text.h"
 
@@ -35,23 +36,19 @@ note_holder(struct vip_facts *facts, const struct netlink_address *address)
 static void
 count_follower(struct vip_facts *facts, const struct netlink_address *address)
 {
-	for (unsigned i = 0; i < facts->nholders; i++) {
-		struct holder *holder = &facts->holders[i];
-
+	EACH_OF (holder, facts->holders, facts->nholders)
 		if (address->secondary &&
 		    holder->link.index == address->index &&
 		    holder->prefix == address->prefix)
 			holder->nfollowers++;
-	}
 }
 
 static struct network *
 find_network(struct vip_facts *facts, int index, unsigned prefix)
 {
-	for (unsigned i = 0; i < facts->nnetworks; i++)
-		if (facts->networks[i].link.index == index &&
-		    facts->networks[i].prefix == prefix)
-			return &facts->networks[i];
+	EACH_OF (network, facts->networks, facts->nnetworks)
+		if (network->link.index == index && network->prefix == prefix)
+			return network;
 	return NULL;
 }
 

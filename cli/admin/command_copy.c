@@ -36,6 +36,7 @@
 #include "gauss/owner.h"
 #include "gauss/programs/process.h"
 #include "gauss/programs/server_start.h"
+#include "lib/array.h"
 #include "lib/file.h"
 #include "lib/shell_words.h"
 #include "lib/tree.h"
@@ -70,9 +71,7 @@ find_gausshome(const char *path)
 
 	if (geteuid() != 0 || !cib_query_resources(&cib, NULL))
 		return gausshome;
-	for (unsigned i = 0; i < cib.ndatabases; i++) {
-		const struct cib_database *resource = &cib.databases[i];
-
+	EACH_OF (resource, cib.databases, cib.ndatabases) {
 		if (last_run_read_owner(
 			resource->name, resource->datadir, &last) &&
 		    strlen(last.directory) > longest &&
@@ -188,8 +187,8 @@ is_data_directory(const char *path)
 
 	if (!cib_query_resources(&cib, NULL))
 		return false;
-	for (unsigned i = 0; i < cib.ndatabases; i++)
-		if (realpath(cib.databases[i].datadir, real) != NULL &&
+	EACH_OF (database, cib.databases, cib.ndatabases)
+		if (realpath(database->datadir, real) != NULL &&
 		    strcmp(real, path) == 0)
 			return true;
 	return false;
@@ -394,9 +393,9 @@ serve_list(const void *arguments, struct json *data, struct why *why)
 		return false;
 	}
 	json_open(data, "copies", '[');
-	for (unsigned i = 0; i < cib.ndatabases; i++)
+	EACH_OF (database, cib.databases, cib.ndatabases)
 		if (last_run_read_owner(
-			cib.databases[i].name, cib.databases[i].datadir, &last))
+			database->name, database->datadir, &last))
 			add_copies(&last, deadline, data);
 	json_close(data, ']');
 	return true;

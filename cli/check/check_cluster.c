@@ -11,6 +11,7 @@
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_host.h"
 #include "cli/tool.h"
+#include "lib/array.h"
 #include "lib/text.h"
 #include "ocf/pacemaker.h"
 
@@ -137,10 +138,10 @@ const struct cib_leftover *
 decide_leftover(const struct cib *cib, const char *database,
     const char *primary, const char *to)
 {
-	for (unsigned i = 0; i < cib->nleftovers; i++)
-		if (cib_names_database(cib, cib->leftovers[i].what, database) &&
-		    prevents_switchover(&cib->leftovers[i], primary, to))
-			return &cib->leftovers[i];
+	EACH_OF (leftover, cib->leftovers, cib->nleftovers)
+		if (cib_names_database(cib, leftover->what, database) &&
+		    prevents_switchover(leftover, primary, to))
+			return leftover;
 	return NULL;
 }
 
@@ -197,8 +198,7 @@ check_properties(const struct cib *cib, struct findings *findings)
 static void
 check_leftovers(const struct cib *cib, struct findings *findings)
 {
-	for (unsigned i = 0; i < cib->nleftovers; i++) {
-		const struct cib_leftover *leftover = &cib->leftovers[i];
+	EACH_OF (leftover, cib->leftovers, cib->nleftovers) {
 		struct why left;
 
 		decide_leftover_describe(leftover, &left);
@@ -253,9 +253,8 @@ check_clone(const struct cib_database *database, struct findings *findings)
 static bool
 is_bound(const struct cib *cib, const struct cib_vip *vip, bool by_order)
 {
-	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (cib_vip_is_bound(
-			cib, vip, cib->databases[i].name, by_order))
+	EACH_OF (database, cib->databases, cib->ndatabases)
+		if (cib_vip_is_bound(cib, vip, database->name, by_order))
 			return true;
 	return false;
 }
@@ -329,8 +328,8 @@ decide_check_cluster(const struct check_facts *facts, struct findings *findings)
 			"there is no database: no resource of the agent ocf:gaussha:opengauss"),
 		    "gaussha adopt   # on the primary's node, if a database already runs; otherwise pcs resource create db ocf:gaussha:opengauss datadir=<DIRECTORY> gausshome=<DIRECTORY> local_access=owner " PLAN_STEP_OPERATIONS
 		    " promotable");
-	for (unsigned i = 0; i < cib->ndatabases; i++)
-		check_clone(&cib->databases[i], findings);
+	EACH_OF (database, cib->databases, cib->ndatabases)
+		check_clone(database, findings);
 	for (unsigned i = 0; i < cib->nvips; i++)
 		check_vip(&facts->cluster, i, findings);
 }

@@ -11,6 +11,7 @@
 #include "cli/items.h"
 #include "cli/tool.h"
 #include "cpg/decide_device_votes.h"
+#include "lib/array.h"
 #include "lib/proc_table.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
@@ -131,8 +132,7 @@ fill_gateway(struct check_corosync *corosync)
 
 	corosync->is_single = declaration_of(settings).is_single;
 	config.nrows = 0;
-	for (size_t i = 0; i < settings->n; i++) {
-		const struct settings_entry *setting = &settings->list[i];
+	EACH_OF (setting, settings->list, settings->n) {
 		struct config_row *row = &config.rows[config.nrows];
 
 		if (!text_starts(setting->name, GATEWAY) ||
@@ -261,9 +261,8 @@ has_gateway(const struct check_corosync *corosync)
 static bool
 lacks_node(const struct check_facts *facts)
 {
-	for (unsigned i = 0; i < facts->cluster.cib.ndatabases; i++)
-		if (facts->databases[i].npeers -
-			facts->databases[i].region.npeers >=
+	EACH_OF (database, facts->databases, facts->cluster.cib.ndatabases)
+		if (database->npeers - database->region.npeers >=
 		    facts->corosync.nnodes)
 			return true;
 	return false;

@@ -21,6 +21,7 @@
 #include "gauss/settings/setting_table.h"
 #include "gauss/upgrade.h"
 #include "lib/account.h"
+#include "lib/array.h"
 #include "lib/ip.h"
 #include "lib/run.h"
 #include "lib/shell_words.h"
@@ -353,10 +354,7 @@ check_settings(const struct examined_database *at)
 static void
 check_own_levels(const struct examined_database *at)
 {
-	for (unsigned i = 0; i < at->database->nown_levels; i++) {
-		const struct check_own_level *own =
-		    &at->database->own_levels[i];
-
+	EACH_OF (own, at->database->own_levels, at->database->nown_levels)
 		if (conf_value_is_off(own->level) ||
 		    strcasecmp(own->level, "local") == 0)
 			findings_set_remedy(
@@ -366,7 +364,6 @@ check_own_levels(const struct examined_database *at)
 				own->whose, own->level),
 			    "alter %s reset synchronous_commit; in gsql, on the primary",
 			    own->whose);
-	}
 }
 
 /*
@@ -534,9 +531,8 @@ static bool
 is_peer(
     const struct check_database *database, const struct hba_stranger *stranger)
 {
-	for (unsigned i = 0; i < database->npeers; i++)
-		if (strcmp(SINGLE_HOST(database->peers[i].host),
-			stranger->from) == 0)
+	EACH_OF (peer, database->peers, database->npeers)
+		if (strcmp(SINGLE_HOST(peer->host), stranger->from) == 0)
 			return true;
 	return false;
 }
@@ -549,8 +545,7 @@ check_strangers(const struct examined_database *at)
 {
 	const struct check_database *database = at->database;
 
-	for (unsigned i = 0; i < database->nstrangers; i++) {
-		const struct hba_stranger *stranger = &database->strangers[i];
+	EACH_OF (stranger, database->strangers, database->nstrangers) {
 		struct finding *finding = findings_raise(at->findings,
 		    FINDING_STRANGER_TRUSTED, at->of->name,
 		    "line %u of pg_hba.conf trusts %s, which is not a node's address in Corosync: any user there can log in as %s",
@@ -580,9 +575,9 @@ check_access(const struct examined_database *at)
 	while (items_next(&list, item))
 		if (items_is_ip(item))
 			items_append(hosts, sizeof(hosts), item);
-	for (unsigned i = 0; i < database->nhosts; i++)
-		admits_users |= database->peers[i].is_trusted &&
-				strcmp(access, "owner") != 0;
+	EACH_OF (peer, database->peers, database->nhosts)
+		admits_users |=
+		    peer->is_trusted && strcmp(access, "owner") != 0;
 
 	const struct finding_rule rules[] = {
 		{ admits_users && strcmp(access, "vip") == 0,

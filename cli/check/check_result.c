@@ -12,6 +12,7 @@
 #include "cli/items.h"
 #include "cli/remote/remote_commands.h"
 #include "cli/terminal/output.h"
+#include "lib/array.h"
 #include "lib/json.h"
 #include "lib/text.h"
 
@@ -358,13 +359,10 @@ print_accepted(
 		.subject = "accepted" };
 	char *ids = line.what.text;
 
-	for (unsigned i = 0; i < findings->n; i++) {
-		const struct finding *finding = &findings->list[i];
-
+	EACH_OF (finding, findings->list, findings->n)
 		if (finding->is_accepted && !items_have(ids, finding->id))
 			why_set(&line.what, "%s%s%s", ids,
 			    ids[0] == '\0' ? "" : ", ", finding->id);
-	}
 	if (ids[0] != '\0')
 		findings_print_one(&line, display->has_color,
 		    display->is_terminal, display->out);

@@ -17,6 +17,7 @@
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "cli/upgrade/upgrade_check.h"
+#include "lib/array.h"
 
 void
 decide_check(const struct check_facts *facts, struct findings *ret_findings)
@@ -53,9 +54,7 @@ start_other_nodes(const struct check_corosync *corosync, bool is_local,
 		remote_list_as(&settings, 0, nodes);
 	if (is_local || corosync->nnodes < 2)
 		nodes->n = 0;
-	for (unsigned i = 0; i < nodes->n; i++) {
-		struct remote_node *node = &nodes->others[i];
-
+	EACH_OF (node, nodes->others, nodes->n) {
 		if (!corosync->runs) {
 			node->state = REMOTE_NOT_SENT;
 			why_set(&node->why,
@@ -131,13 +130,12 @@ check_nodes(bool is_local, struct findings_display *display,
 	check_this_node(nodes.self.name, &facts, display, &own);
 	progress_end();
 	check_result_init(ret_result, nodes.self.name, &own);
-	for (unsigned i = 0; i < nodes.n; i++) {
-		progress_begin(
-		    "waiting for the check of %s", nodes.others[i].name);
-		if (nodes.others[i].sent != NULL)
-			(void)remote_receive(&nodes.others[i]);
+	EACH_OF (other, nodes.others, nodes.n) {
+		progress_begin("waiting for the check of %s", other->name);
+		if (other->sent != NULL)
+			(void)remote_receive(other);
 		progress_end();
-		check_result_add(ret_result, &nodes.others[i]);
+		check_result_add(ret_result, other);
 	}
 	check_result_finish(ret_result);
 	if (facts.cluster.is_there)

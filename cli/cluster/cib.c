@@ -7,6 +7,7 @@
 #include "cli/tool.h"
 #include "gauss/instance.h"
 #include "gauss/markers/last_run.h"
+#include "lib/array.h"
 #include "lib/run.h"
 #include "lib/text.h"
 #include "ocf/xpath.h"
@@ -316,9 +317,7 @@ bool
 cib_has_open_upgrade(
     const struct cib *cib, const char *database, struct why *why)
 {
-	for (unsigned i = 0; i < cib->ndatabases; i++) {
-		const struct cib_database *one = &cib->databases[i];
-
+	EACH_OF (one, cib->databases, cib->ndatabases) {
 		if (!upgrade_state_is_open(one->upgrade) ||
 		    (database[0] != '\0' && strcmp(database, one->name) != 0))
 			continue;
@@ -359,9 +358,9 @@ cib_is_asynchronous(const struct cib_database *resource)
 const struct cib_database *
 cib_find_database(const struct cib *cib, const char *name, struct why *why)
 {
-	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (strcmp(cib->databases[i].name, name) == 0)
-			return &cib->databases[i];
+	EACH_OF (database, cib->databases, cib->ndatabases)
+		if (strcmp(database->name, name) == 0)
+			return database;
 	why_set(why, "Pacemaker has no resource %.64s", name);
 	return NULL;
 }
@@ -454,9 +453,8 @@ static bool
 vip_follows(const struct cib *cib, const struct cib_vip *vip,
     const struct cib_database *resource)
 {
-	for (unsigned i = 0; i < cib->nbonds; i++)
-		if (ties(&cib->bonds[i], vip) &&
-		    strcmp(cib->bonds[i].with, resource->clone) == 0)
+	EACH_OF (bond, cib->bonds, cib->nbonds)
+		if (ties(bond, vip) && strcmp(bond->with, resource->clone) == 0)
 			return true;
 	return false;
 }
@@ -467,8 +465,8 @@ cib_vip_may_serve(const struct cib *cib, const struct cib_vip *vip,
 {
 	if (vip_follows(cib, vip, resource))
 		return true;
-	for (unsigned i = 0; i < cib->ndatabases; i++)
-		if (vip_follows(cib, vip, &cib->databases[i]))
+	EACH_OF (database, cib->databases, cib->ndatabases)
+		if (vip_follows(cib, vip, database))
 			return false;
 	return true;
 }

@@ -10,6 +10,7 @@
 #include "cli/tls/decide_tls.h"
 #include "cpg/decide_device_votes.h"
 #include "gauss/settings/setting_table.h"
+#include "lib/array.h"
 #include "protocol/params.h"
 
 #define NOT_FENCED                                                             \
@@ -346,9 +347,9 @@ decide_nodes_may_add_next(const struct nodes_facts *facts, struct why *why)
 		return why_fail(why,
 		    "a node can only be added while all others are online: start %.300s, or omit --password-file to remove only %s",
 		    facts->offline, facts->node.name);
-	for (unsigned i = 0; i < facts->ndatabases; i++)
-		if (!check_primary(&facts->databases[i], why) ||
-		    !check_resource(&facts->databases[i], why))
+	EACH_OF (database, facts->databases, facts->ndatabases)
+		if (!check_primary(database, why) ||
+		    !check_resource(database, why))
 			return false;
 	return true;
 }
@@ -562,9 +563,7 @@ note_new_node(const struct nodes_facts *facts, struct plan *script)
 		plan_note(script,
 		    "configure a power switch for %s, as for the other nodes",
 		    name);
-	for (unsigned i = 0; i < facts->ndatabases; i++) {
-		const struct nodes_database *database = &facts->databases[i];
-
+	EACH_OF (database, facts->databases, facts->ndatabases) {
 		if (database->has_data)
 			plan_note(script,
 			    "%s has data in %s, which is renamed unless it is its own earlier copy of this database",
@@ -653,9 +652,7 @@ decide_nodes_plan_add(
 		plan_join(facts, ret_plan);
 	if (facts->nothers == 2 && !facts->is_online)
 		note_third_node(facts, script);
-	for (unsigned i = 0; i < facts->ndatabases; i++) {
-		const struct nodes_database *database = &facts->databases[i];
-
+	EACH_OF (database, facts->databases, facts->ndatabases) {
 		is_ready &= database->is_ready;
 		if (database->has_certificate && !database->is_ready)
 			decide_tls_plan_renewal(
@@ -708,8 +705,8 @@ decide_nodes_plan_remove(
 	plan_forget(facts->node.name, ret_plan);
 	if (is_pair && !is_early)
 		plan_device(facts, ret_plan);
-	for (unsigned i = 0; i < facts->ndatabases; i++)
-		plan_settings_of_pair(facts, &facts->databases[i], ret_plan);
+	EACH_OF (database, facts->databases, facts->ndatabases)
+		plan_settings_of_pair(facts, database, ret_plan);
 	add_action(ret_plan, NODES_AWAIT_LEFT,
 	    _("Wait until a standby can take over"));
 }

@@ -21,6 +21,7 @@
 #include "cli/setup/tcp_probe.h"
 #include "cli/tls/tls_files.h"
 #include "cli/tool.h"
+#include "lib/array.h"
 #include "lib/file.h"
 #include "lib/text.h"
 #include "ocf/pacemaker.h"
@@ -378,9 +379,9 @@ observe_addresses(
 
 		facts->has_other_address |=
 		    user == NULL || strcmp(user, node->name) != 0;
-		for (unsigned i = 0; i < cib->nvips; i++)
-			if (items_same(cib->vips[i].ip, node->addresses[a]))
-				user = cib->vips[i].name;
+		EACH_OF (vip, cib->vips, cib->nvips)
+			if (items_same(vip->ip, node->addresses[a]))
+				user = vip->name;
 		if (user != NULL)
 			why_set(&facts->address_user, "%s is the address of %s",
 			    node->addresses[a], user);
@@ -499,14 +500,11 @@ check_last_host(struct create_facts *hosts, struct why *ret_fault)
 
 	findings.n = 0;
 	decide_create_peers(hosts, &findings);
-	for (unsigned i = 0; i < findings.n; i++) {
-		const struct finding *finding = &findings.list[i];
-
+	EACH_OF (finding, findings.list, findings.n)
 		if (finding->severity == SEVERITY_FAULT)
 			why_set(ret_fault, "%.300s%s%.150s", finding->what.text,
 			    finding->remedy[0] == '\0' ? "" : _("; run "),
 			    finding->remedy);
-	}
 }
 
 static void
@@ -591,12 +589,11 @@ observe_new_server(struct nodes_facts *facts)
 	struct nodes_server *server = &facts->server;
 
 	server->is_examined = server->is_authorised;
-	for (unsigned i = 0; i < facts->ndatabases; i++) {
+	EACH_OF (database, facts->databases, facts->ndatabases) {
 		server->is_examined =
-		    server->is_examined &&
-		    examine_server(facts, &facts->databases[i]);
+		    server->is_examined && examine_server(facts, database);
 		if (!facts->is_listed)
-			observe_local_instance(&facts->databases[i]);
+			observe_local_instance(database);
 	}
 }
 

@@ -23,6 +23,7 @@
 #include "cli/terminal/progress.h"
 #include "cli/terminal/result.h"
 #include "cli/tool.h"
+#include "lib/array.h"
 #include "lib/file.h"
 #include "lib/run.h"
 #include "lib/tree.h"
@@ -181,8 +182,8 @@ start_peers(struct remote_nodes *peers, struct time_span span)
 	}
 	if (peers->n == 0 || (ok && keeper_collect_parts(parts, &why)))
 		return;
-	for (unsigned i = 0; i < peers->n; i++)
-		why_set(&peers->others[i].why, "not asked: %.400s", why.text);
+	EACH_OF (other, peers->others, peers->n)
+		why_set(&other->why, "not asked: %.400s", why.text);
 }
 
 /* Fetches a node's files into a new subdirectory with its name, or sets
@@ -221,13 +222,11 @@ summarize(FILE *out, const struct remote_nodes *peers, struct time_span span)
 	language_print(out, "Logs from %s to %s\nNodes: %s",
 	    LOCAL_TIME(span.from, "%F %T %z"), LOCAL_TIME(span.to, "%F %T %z"),
 	    peers->self.name);
-	for (unsigned i = 0; i < peers->n; i++)
-		if (peers->others[i].why.text[0] == '\0')
-			fprintf(out, " %s", peers->others[i].name);
+	EACH_OF (other, peers->others, peers->n)
+		if (other->why.text[0] == '\0')
+			fprintf(out, " %s", other->name);
 	fputc('\n', out);
-	for (unsigned i = 0; i < peers->n; i++) {
-		const struct remote_node *peer = &peers->others[i];
-
+	EACH_OF (peer, peers->others, peers->n) {
 		if (peer->why.text[0] == '\0')
 			continue;
 		output_line_format(
@@ -275,10 +274,10 @@ collect(const char *directory, struct remote_nodes *peers,
 		span, &corosync, why))
 		return false;
 	progress_update("waiting for the logs of the other nodes", 0);
-	for (unsigned i = 0; i < peers->n; i++) {
-		if (peers->others[i].why.text[0] == '\0')
-			fetch(&peers->others[i], started_at, directory);
-		part_transfer_close(&peers->others[i].transfer);
+	EACH_OF (other, peers->others, peers->n) {
+		if (other->why.text[0] == '\0')
+			fetch(other, started_at, directory);
+		part_transfer_close(&other->transfer);
 	}
 	if (report_is_interrupted())
 		return why_fail(why, "interrupted: no report was written");

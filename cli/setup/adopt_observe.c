@@ -24,6 +24,7 @@
 #include "gauss/programs/server_environment.h"
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/hba.h"
+#include "lib/array.h"
 #include "lib/proc_table.h"
 #include "lib/run.h"
 #include "lib/text.h"
@@ -37,9 +38,9 @@ decide_server(const struct adopt_server *servers, unsigned n, const char *owner,
 	unsigned nown = 0;
 
 	memset(ret_stranger, 0, sizeof(*ret_stranger));
-	for (unsigned i = 0; i < n; i++)
-		if (strcmp(servers[i].owner, owner) == 0) {
-			own = &servers[i];
+	EACH_OF (server, servers, n)
+		if (strcmp(server->owner, owner) == 0) {
+			own = server;
 			nown++;
 		}
 	if (nown == 0 && n > 0)
@@ -166,10 +167,10 @@ adopt_managers_is_in_crontab(const char *text)
 void
 adopt_observe_host(const char *owner, struct adopt_facts *facts)
 {
-	for (size_t i = 0; i < G_N_ELEMENTS(known_managers); i++)
-		if (proc_daemon_runs(known_managers[i].process, owner))
+	ARRAY_EACH (known_manager, known_managers)
+		if (proc_daemon_runs(known_manager->process, owner))
 			facts->managers[facts->nmanagers++] =
-			    known_managers[i].manager;
+			    known_manager->manager;
 	/* The RHEL family and Debian keep crontabs in different directories. */
 	if (facts->nmanagers == 0 &&
 	    (adopt_managers_is_in_crontab(
@@ -217,15 +218,14 @@ query_server(struct adopt_facts *facts)
 		    session, deadline, senders, &nsenders, &facts->silence)))
 		facts->silence.text[0] = '\0';
 	session_close(session);
-	for (unsigned s = 0; s < nsenders; s++)
+	EACH_OF (sender, senders, nsenders)
 		for (unsigned i = 1; i < facts->nnodes; i++) {
 			struct adopt_node *node = &facts->nodes[i];
 
-			if (!items_same(node->address, senders[s].address))
+			if (!items_same(node->address, sender->address))
 				continue;
-			node->streams =
-			    strcmp(senders[s].state, "Streaming") == 0;
-			memcpy(node->application_name, senders[s].name,
+			node->streams = strcmp(sender->state, "Streaming") == 0;
+			memcpy(node->application_name, sender->name,
 			    sizeof(node->application_name));
 		}
 }
@@ -268,9 +268,9 @@ note_online_nodes(struct adopt_facts *facts, const char *list)
 	EACH_ITEM (name, list) {
 		bool has_instance = false;
 
-		for (unsigned i = 0; i < facts->nnodes; i++)
-			if (strcmp(facts->nodes[i].name, name) == 0)
-				facts->nodes[i].is_online = has_instance = true;
+		EACH_OF (node, facts->nodes, facts->nnodes)
+			if (strcmp(node->name, name) == 0)
+				node->is_online = has_instance = true;
 		if (!has_instance && facts->nothers < SETTINGS_NODES_MAX)
 			strcpy(facts->others[facts->nothers++], name);
 	}
@@ -308,11 +308,9 @@ static const char *
 owner_of(const struct plan_host *local, const struct adopt_facts *facts,
     const char *address)
 {
-	for (unsigned i = 0; i < facts->nnodes; i++)
-		if (items_same(facts->nodes[i].address, address))
-			return facts->nodes[i].name[0] != '\0'
-				   ? facts->nodes[i].name
-				   : address;
+	EACH_OF (node, facts->nodes, facts->nnodes)
+		if (items_same(node->address, address))
+			return node->name[0] != '\0' ? node->name : address;
 	return plan_host_find_node(local, address);
 }
 
@@ -361,9 +359,9 @@ examine_cluster(struct adopt_facts *facts, struct why *why)
 		note_online_nodes(facts, g_strdelimit(tool.output, "\n", '\0'));
 	if (!tool.timed_out &&
 	    tool_run(TEXT_LIST("corosync-cpgtool"), &tool, why))
-		for (unsigned i = 0; i < facts->nnodes; i++)
-			facts->nodes[i].has_keeper = adopt_observe_has_keeper(
-			    tool.output, facts->nodes[i].address);
+		EACH_OF (node, facts->nodes, facts->nnodes)
+			node->has_keeper = adopt_observe_has_keeper(
+			    tool.output, node->address);
 	if (tool.timed_out)
 		return false;
 	check_observe_cluster(&facts->cluster);
@@ -543,8 +541,7 @@ adopt_observe_sessions(struct adopt_facts *facts)
 	static struct remote_nodes nodes;
 
 	(void)remote_read(&nodes);
-	for (unsigned i = 0; i < facts->nnodes; i++) {
-		struct adopt_node *of = &facts->nodes[i];
+	EACH_OF (of, facts->nodes, facts->nnodes) {
 		struct remote_node *node = remote_find(&nodes, of->name);
 		const struct sessions_reply *reply;
 

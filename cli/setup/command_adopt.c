@@ -33,6 +33,7 @@
 #include "cli/tool.h"
 #include "gauss/instance.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/array.h"
 #include "lib/own_files.h"
 #include "lib/text.h"
 #include "lib/tree.h"
@@ -58,9 +59,7 @@ static void
 plan_addresses(const struct cib *cib, const struct cib_database *database,
     struct plan *plan)
 {
-	for (unsigned i = 0; i < cib->nbonds; i++) {
-		const struct cib_bond *bond = &cib->bonds[i];
-
+	EACH_OF (bond, cib->bonds, cib->nbonds) {
 		if (strcmp(bond->with, database->clone) != 0 &&
 		    strcmp(bond->with, database->name) != 0)
 			continue;
@@ -212,13 +211,12 @@ observe_release(void *state, struct why *why)
 	if (!it->cluster.is_there)
 		return why_fail(why, "Pacemaker does not answer: %.400s",
 		    it->cluster.why.text);
-	for (unsigned i = 0; i < cib->ndatabases; i++) {
-		if (operand[0] != '\0' &&
-		    !is_named(&cib->databases[i], operand))
+	EACH_OF (database, cib->databases, cib->ndatabases) {
+		if (operand[0] != '\0' && !is_named(database, operand))
 			continue;
 		if (it->database != NULL)
 			return why_fail(why, SEVERAL);
-		it->database = &cib->databases[i];
+		it->database = database;
 	}
 	if (it->database == NULL) {
 		it->is_misspelt =
@@ -471,8 +469,8 @@ summarise_takeover(const struct adopt_run *it, struct summary *summary)
 	const char *vips = it->arguments->vip;
 	char nodes[WHY_MAX] = "";
 
-	for (unsigned i = 0; i < facts->nnodes; i++)
-		items_append(nodes, sizeof(nodes), facts->nodes[i].name);
+	EACH_OF (node, facts->nodes, facts->nnodes)
+		items_append(nodes, sizeof(nodes), node->name);
 	summary_add(summary, "Action", "the cluster takes over %s",
 	    facts->instance.datadir);
 	summary_add(summary, "Nodes",

@@ -10,6 +10,7 @@
 #include "cli/setup/cluster_steps.h"
 #include "cli/setup/plan.h"
 #include "gauss/db_state.h"
+#include "lib/array.h"
 #include "lib/text.h"
 
 static const char database[] = "database";
@@ -85,12 +86,12 @@ check_standbys(const struct adopt_facts *facts, struct findings *findings)
 static void
 check_managers(const struct adopt_facts *facts, struct findings *findings)
 {
-	for (unsigned i = 0; i < facts->nmanagers; i++)
+	EACH_OF (manager, facts->managers, facts->nmanagers)
 		findings_set_remedy(
 		    findings_add(findings, SEVERITY_FAULT, database,
 			"%s manages it: two managers would work against each other",
-			_(facts->managers[i].name)),
-		    "%s", _(facts->managers[i].remedy));
+			_(manager->name)),
+		    "%s", _(manager->remedy));
 }
 
 /* These risks exist with or without the cluster, so they are only warnings. */
@@ -115,8 +116,7 @@ check_risks(const struct adopt_facts *facts, struct findings *findings)
 static void
 check_nodes(const struct adopt_facts *facts, struct findings *findings)
 {
-	for (unsigned i = 0; i < facts->nnodes; i++) {
-		const struct adopt_node *node = &facts->nodes[i];
+	EACH_OF (node, facts->nodes, facts->nnodes) {
 		const struct finding_rule rules[] = {
 			{ node->name[0] == '\0', RULE_FAULT,
 			    RULE_TEXT(
@@ -158,16 +158,13 @@ check_cluster(const struct adopt_facts *facts, struct findings *findings)
 static void
 check_sessions(const struct adopt_facts *facts, struct findings *findings)
 {
-	for (unsigned i = 0; i < facts->nnodes; i++) {
-		const struct adopt_node *node = &facts->nodes[i];
-
+	EACH_OF (node, facts->nodes, facts->nnodes)
 		if (node->local_sessions.text[0] != '\0')
 			findings_set_remedy(
 			    findings_add(findings, SEVERITY_FAULT, database,
 				"the default local_access=owner would cut off applications on the nodes, and on %s %.300s",
 				node->name, node->local_sessions.text),
 			    "move these applications to other hosts, or choose with --local-access owner, vip or all");
-	}
 }
 
 void

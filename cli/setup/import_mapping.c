@@ -10,6 +10,7 @@
 #include "cli/setup/vip_address.h"
 #include "fencing/tolerance.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/array.h"
 #include "lib/fnv1a.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -232,9 +233,9 @@ is_row(const char *row_section, const char *row_name, const char *section,
 const char *
 import_mapping_of(const char *section, const char *name)
 {
-	for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)
-		if (is_row(rows[i].section, rows[i].name, section, name))
-			return _(rows[i].action);
+	ARRAY_EACH (row, rows)
+		if (is_row(row->section, row->name, section, name))
+			return _(row->action);
 	return NULL;
 }
 
@@ -260,19 +261,17 @@ complaint_about(
 		return "";
 	if (is_row("zone", "vip", section, entry->name))
 		return vip_address_error(entry->value);
-	for (size_t i = 0; i < G_N_ELEMENTS(checks); i++)
-		if (is_row(checks[i].section, checks[i].name, section,
-			entry->name) &&
-		    !checks[i].fits(entry->value))
-			return _(checks[i].complaint);
+	ARRAY_EACH (check, checks)
+		if (is_row(check->section, check->name, section, entry->name) &&
+		    !check->fits(entry->value))
+			return _(check->complaint);
 	return "";
 }
 
 static bool
 are_convertible(const struct node_conf *conf, struct why *why)
 {
-	for (unsigned i = 0; i < conf->n; i++) {
-		const struct node_conf_entry *entry = &conf->list[i];
+	EACH_OF (entry, conf->list, conf->n) {
 		const char *complaint =
 		    entry->value[0] == '\0' ? "" : complaint_about(conf, entry);
 

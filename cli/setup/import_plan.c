@@ -17,6 +17,7 @@
 #include "cli/terminal/output.h"
 #include "cpg/decide_device_votes.h"
 #include "fencing/tolerance.h"
+#include "lib/array.h"
 #include "lib/text.h"
 
 /* A section of node.conf that has an ip. */
@@ -198,10 +199,9 @@ note_obstacles(const struct conversion *it)
 		    _("there is no cluster on this host yet: the first commands that gaussha import prints create it"));
 		return;
 	}
-	for (unsigned i = 0; i < local->naddresses; i++)
-		if (!items_have(nodes, local->addresses[i].node))
-			items_append(
-			    nodes, sizeof(nodes), local->addresses[i].node);
+	EACH_OF (address, local->addresses, local->naddresses)
+		if (!items_have(nodes, address->node))
+			items_append(nodes, sizeof(nodes), address->node);
 	EACH_HOST (host, it)
 		if (!host->is_member)
 			note_obstacle(it,
@@ -336,9 +336,7 @@ note_cluster(const struct conversion *it)
 static void
 note_settings(const struct conversion *it)
 {
-	for (unsigned i = 0; i < it->conf->n; i++) {
-		const struct node_conf_entry *entry = &it->conf->list[i];
-
+	EACH_OF (entry, it->conf->list, it->conf->n) {
 		if (import_mapping_of(entry->section, entry->name) == NULL)
 			plan_note(it->plan,
 			    "line %u: %s of [%s] is unknown and not taken over",
@@ -411,8 +409,8 @@ plan_cluster(const struct conversion *it)
 		describe_node(&it->hosts[i], &nodes[i]);
 		least = MIN(least, nodes[i].naddresses);
 	}
-	for (unsigned i = 0; i < it->nhosts; i++)
-		nodes[i].naddresses = least;
+	EACH_OF (node, nodes, it->nhosts)
+		node->naddresses = least;
 	cluster_steps_authorise(nodes, it->nhosts, it->plan);
 	cluster_steps_set_up(it->values.cluster, nodes, it->nhosts,
 	    it->values.tolerance_s,
@@ -669,8 +667,7 @@ import_print_rest(const struct plan *plan, FILE *out)
 static void
 print_settings(const struct node_conf *conf, FILE *out)
 {
-	for (unsigned i = 0; i < conf->n; i++) {
-		const struct node_conf_entry *entry = &conf->list[i];
+	EACH_OF (entry, conf->list, conf->n) {
 		const char *action =
 		    import_mapping_of(entry->section, entry->name);
 

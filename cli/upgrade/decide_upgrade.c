@@ -4,6 +4,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "lib/array.h"
 #include "lib/text.h"
 
 /*
@@ -176,12 +177,12 @@ has_old_formats(const struct upgrade_facts *facts, struct why *why)
 {
 	if (!upgrade_state_keeps_old_formats(facts->state))
 		return true;
-	for (unsigned i = 0; i < facts->nnodes; i++)
-		if (facts->nodes[i].report.working > facts->state.from ||
-		    facts->nodes[i].report.had_new_formats)
+	EACH_OF (node, facts->nodes, facts->nnodes)
+		if (node->report.working > facts->state.from ||
+		    node->report.had_new_formats)
 			return why_fail(why,
 			    "the server on %s has used the new formats already, as after setting upgrade_mode or starting it by hand, so the old programs may not read the data: run gaussha upgrade --apply, then --commit",
-			    facts->nodes[i].name);
+			    node->name);
 	return true;
 }
 
@@ -212,8 +213,7 @@ is_ready(const struct upgrade_facts *facts,
 {
 	bool needs_all = request->goal == GOAL_APPLY;
 
-	for (unsigned i = 0; i < facts->nnodes; i++) {
-		const struct upgrade_node *node = &facts->nodes[i];
+	EACH_OF (node, facts->nodes, facts->nnodes) {
 		bool is_silent = node->silence.text[0] != '\0';
 		bool runs = node->is_streaming || node == facts->primary;
 
@@ -245,15 +245,12 @@ have_archives(const struct upgrade_facts *facts, unsigned number,
 	char names[WHY_MAX / 2] = "";
 	unsigned nlacking = 0;
 
-	for (unsigned i = 0; i < facts->nnodes; i++) {
-		const struct upgrade_node *node = &facts->nodes[i];
-
+	EACH_OF (node, facts->nodes, facts->nnodes)
 		if (node->report.staged == 0 ||
 		    (needs_later &&
 			node->report.staged == node->report.working))
 			(void)TEXT_APPEND(names, "%s%s",
 			    nlacking++ > 0 ? ", " : "", node->name);
-	}
 	if (nlacking == 1)
 		return why_fail(why,
 		    "%s lacks the new release: run gaussha upgrade --archive FILE there",
@@ -262,15 +259,12 @@ have_archives(const struct upgrade_facts *facts, unsigned number,
 		return why_fail(why,
 		    "%s lack the new release: run gaussha upgrade --archive FILE on each of them",
 		    names);
-	for (unsigned i = 0; i < facts->nnodes; i++) {
-		const struct upgrade_node *node = &facts->nodes[i];
-
+	EACH_OF (node, facts->nodes, facts->nnodes)
 		if (node->report.staged != number)
 			return why_fail(why,
 			    "%s has the archive of %s (%u) instead of %u: run gaussha upgrade --archive with the same file on every node",
 			    node->name, node->report.staged_release,
 			    node->report.staged, number);
-	}
 	return true;
 }
 
@@ -279,9 +273,7 @@ run_one_release(const struct upgrade_facts *facts, struct why *why)
 {
 	unsigned number = facts->primary->report.working;
 
-	for (unsigned i = 0; i < facts->nnodes; i++) {
-		const struct upgrade_node *node = &facts->nodes[i];
-
+	EACH_OF (node, facts->nodes, facts->nnodes) {
 		if (strcmp(node->report.mode, "0") != 0)
 			return why_fail(why,
 			    "upgrade_mode is %s on %s: finish the upgrade that another tool has begun",
@@ -299,9 +291,8 @@ run_one_release(const struct upgrade_facts *facts, struct why *why)
 static bool
 all_have_own_archive(const struct upgrade_facts *facts)
 {
-	for (unsigned i = 0; i < facts->nnodes; i++)
-		if (facts->nodes[i].report.staged !=
-		    facts->nodes[i].report.working)
+	EACH_OF (node, facts->nodes, facts->nnodes)
+		if (node->report.staged != node->report.working)
 			return false;
 	return true;
 }
@@ -399,13 +390,10 @@ static const struct upgrade_node *
 find_standby(const struct upgrade_facts *facts,
     bool (*needs)(struct upgrade_state, const struct upgrade_report *))
 {
-	for (unsigned i = 0; i < facts->nnodes; i++) {
-		const struct upgrade_node *node = &facts->nodes[i];
-
+	EACH_OF (node, facts->nodes, facts->nnodes)
 		if (node != facts->primary && node->report.working != 0 &&
 		    needs(facts->state, &node->report))
 			return node;
-	}
 	return NULL;
 }
 
@@ -444,15 +432,14 @@ align_nodes(const struct upgrade_facts *facts, struct upgrade_step *step,
 static enum upgrade_action
 close_upgrade(const struct upgrade_facts *facts, struct why *why)
 {
-	for (unsigned i = 0; i < facts->nnodes; i++)
-		if (facts->nodes[i].report.working == 0) {
+	EACH_OF (node, facts->nodes, facts->nnodes)
+		if (node->report.working == 0) {
 			why_set(why,
 			    "The upgrade is %s, and %s follows at its next start. When that node is back or removed, run %s again to tidy up.",
 			    facts->state.phase == UPGRADE_UNDONE
 				? _("undone")
 				: _("committed"),
-			    facts->nodes[i].name,
-			    upgrade_state_command(facts->state));
+			    node->name, upgrade_state_command(facts->state));
 			return ACTION_DONE;
 		}
 	return ACTION_FINISH;
@@ -535,8 +522,8 @@ decide_upgrade_interruption(const struct upgrade_facts *facts)
 {
 	unsigned nrunning = 0;
 
-	for (unsigned i = 0; i < facts->nnodes; i++)
-		nrunning += facts->nodes[i].report.working != 0;
+	EACH_OF (node, facts->nodes, facts->nnodes)
+		nrunning += node->report.working != 0;
 	if (facts->no_successor.text[0] != '\0')
 		return _(
 		    "OUTAGE if the primary must restart: no standby can take over");

@@ -12,6 +12,7 @@
 #include "cli/remote/remote_commands.h"
 #include "cli/terminal/output.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/array.h"
 #include "lib/text.h"
 #include "lib/tree.h"
 
@@ -131,8 +132,7 @@ upgrade_cluster_run(struct upgrade_cluster *cluster,
 		text };
 
 	upgrade_state_format(state, text);
-	for (unsigned i = 0; i < cluster->facts.nnodes; i++) {
-		const struct upgrade_node *one = &cluster->facts.nodes[i];
+	EACH_OF (one, cluster->facts.nodes, cluster->facts.nnodes) {
 		struct remote_node *remote =
 		    remote_find(&cluster->nodes, one->name);
 
@@ -148,8 +148,7 @@ upgrade_cluster_run(struct upgrade_cluster *cluster,
 void
 upgrade_cluster_print(const struct upgrade_cluster *cluster, FILE *out)
 {
-	for (unsigned i = 0; i < cluster->facts.nnodes; i++) {
-		const struct upgrade_node *node = &cluster->facts.nodes[i];
+	EACH_OF (node, cluster->facts.nodes, cluster->facts.nnodes) {
 		const struct upgrade_report *report = &node->report;
 
 		if (report->working != 0)

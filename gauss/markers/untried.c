@@ -7,6 +7,7 @@
 
 #include "gauss/files/small_file.h"
 #include "gauss/settings/setting_table.h"
+#include "lib/array.h"
 #include "lib/file.h"
 #include "lib/own_files.h"
 #include "lib/proc_table.h"
@@ -91,10 +92,10 @@ void
 decide_untried_begin(struct untried *list, const char *conf)
 {
 	list->notice.is_on_trial = false;
-	for (unsigned i = 0; i < list->n; i++) {
-		if (!decide_untried_is_in_file(&list->changes[i], conf))
+	EACH_OF (change, list->changes, list->n) {
+		if (!decide_untried_is_in_file(change, conf))
 			continue;
-		list->changes[i].is_awaited = false;
+		change->is_awaited = false;
 		list->notice.is_on_trial = true;
 	}
 }
@@ -141,9 +142,7 @@ bool
 decide_untried_is_cleared(
     const struct untried *list, const struct start_failure *failure)
 {
-	for (unsigned i = 0; i < list->n; i++) {
-		const struct untried_change *change = &list->changes[i];
-
+	EACH_OF (change, list->changes, list->n) {
 		/*
 		 * Of the settings that "gaussha set" can change, only
 		 * enable_dolphin_proto opens a port.
@@ -159,18 +158,17 @@ decide_untried_is_cleared(
 void
 decide_untried_acquit(struct untried *list)
 {
-	for (unsigned i = 0; i < list->n; i++)
-		list->changes[i].has_failed = false;
+	EACH_OF (change, list->changes, list->n)
+		change->has_failed = false;
 	list->notice = (struct fallback){ .last_s = 0 };
 }
 
 bool
 decide_untried_undo(struct untried *list, const char *conf)
 {
-	for (unsigned i = 0; i < list->n; i++)
-		list->changes[i].is_undone |=
-		    decide_untried_is_in_file(&list->changes[i], conf) &&
-		    !must_stay(list, &list->changes[i]);
+	EACH_OF (change, list->changes, list->n)
+		change->is_undone |= decide_untried_is_in_file(change, conf) &&
+				     !must_stay(list, change);
 	list->notice.is_on_trial = false;
 	list->nfailures = 0;
 	return decide_untried_is_undone(list);
@@ -179,8 +177,8 @@ decide_untried_undo(struct untried *list, const char *conf)
 bool
 decide_untried_is_undone(const struct untried *list)
 {
-	for (unsigned i = 0; i < list->n; i++)
-		if (list->changes[i].is_undone)
+	EACH_OF (change, list->changes, list->n)
+		if (change->is_undone)
 			return true;
 	return false;
 }
@@ -217,9 +215,7 @@ record_fallback(struct untried *list, uint64_t server, int64_t now_s)
 {
 	list->notice.last_s = now_s;
 	list->notice.last[0] = '\0';
-	for (unsigned i = 0; i < list->n; i++) {
-		struct untried_change *change = &list->changes[i];
-
+	EACH_OF (change, list->changes, list->n) {
 		change->server = server;
 		change->has_failed = is_suspect(list, change);
 		if (change->has_failed)
@@ -232,22 +228,19 @@ decide_untried_redone(struct untried *list, uint64_t server, int64_t now_s)
 {
 	if (server != 0)
 		record_fallback(list, server, now_s);
-	for (unsigned i = 0; i < list->n; i++)
-		list->changes[i].is_undone = false;
+	EACH_OF (change, list->changes, list->n)
+		change->is_undone = false;
 }
 
 void
 decide_untried_notice(struct untried *list, const char *conf, uint64_t server)
 {
 	list->notice.lacking[0] = '\0';
-	for (unsigned i = 0; i < list->n; i++) {
-		const struct untried_change *change = &list->changes[i];
-
+	EACH_OF (change, list->changes, list->n)
 		if (is_suspect(list, change) ||
 		    (change->has_failed && change->server == server &&
 			decide_untried_is_in_file(change, conf)))
 			add_name(list->notice.lacking, change->name);
-	}
 }
 
 #define LOCK_MS 2000

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "gauss/files/small_file.h"
+#include "lib/array.h"
 #include "lib/file.h"
 #include "lib/proc_table.h"
 #include "lib/text.h"
@@ -35,13 +36,10 @@ name_length(const char *p)
 static struct shell_variable *
 find_variable(const struct shell_file *file, const char *name, size_t n)
 {
-	for (unsigned i = 0; i < file->nvariables; i++) {
-		const struct shell_variable *variable = &file->variables[i];
-
+	EACH_OF (variable, file->variables, file->nvariables)
 		if (strncmp(variable->name, name, n) == 0 &&
 		    variable->name[n] == '\0')
 			return (struct shell_variable *)variable;
-	}
 	return NULL;
 }
 

@@ -10,6 +10,7 @@
 
 #include "gauss/sessions/session.h"
 #include "gauss/sessions/session_internal.h"
+#include "lib/array.h"
 #include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -24,9 +25,7 @@ slot_for_new(struct repeats *repeats)
 {
 	struct repeat *slot = NULL;
 
-	for (size_t i = 0; i < REPEATS_MAX; i++) {
-		struct repeat *row = &repeats->rows[i];
-
+	EACH_OF (row, repeats->rows, REPEATS_MAX) {
 		if (row->sql == NULL)
 			return row;
 		if (!row->is_ready && !row->is_refused)
@@ -43,10 +42,9 @@ session_repeats_find(struct repeats *repeats, const char *sql)
 	/* The server cannot prepare "show". */
 	if (!text_starts(sql, "select "))
 		return NULL;
-	for (size_t i = 0; i < REPEATS_MAX; i++)
-		if (repeats->rows[i].sql != NULL &&
-		    strcmp(repeats->rows[i].sql, sql) == 0)
-			return &repeats->rows[i];
+	EACH_OF (row, repeats->rows, REPEATS_MAX)
+		if (row->sql != NULL && strcmp(row->sql, sql) == 0)
+			return row;
 	slot = slot_for_new(repeats);
 	if (slot != NULL) {
 		free(slot->sql);
@@ -58,8 +56,8 @@ session_repeats_find(struct repeats *repeats, const char *sql)
 void
 session_repeats_free(struct repeats *repeats)
 {
-	for (size_t i = 0; i < REPEATS_MAX; i++)
-		free(repeats->rows[i].sql);
+	EACH_OF (row, repeats->rows, REPEATS_MAX)
+		free(row->sql);
 }
 
 /* SQLSTATE for an unknown prepared statement. */

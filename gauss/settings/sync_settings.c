@@ -10,6 +10,7 @@
 #include "gauss/sessions/session.h"
 #include "gauss/settings/conf_change.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/array.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -185,9 +186,7 @@ bool
 sync_settings_close(const struct instance *instance, struct session *session,
     struct moment deadline, unsigned bypasses, struct why *why)
 {
-	for (size_t i = 0; i < NBYPASSES; i++) {
-		const struct bypass *bypass = &bypasses_known[i];
-
+	EACH_OF (bypass, bypasses_known, NBYPASSES) {
 		if ((bypasses & (unsigned)bypass->bypass) == 0)
 			continue;
 		if (bypass->setting == NULL)

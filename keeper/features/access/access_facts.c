@@ -9,6 +9,7 @@
 #include "keeper/features/access/peer_host.h"
 #include "keeper/services/group/peers.h"
 #include "keeper/services/store/store.h"
+#include "lib/array.h"
 #include "lib/id_list.h"
 #include "lib/log.h"
 #include "lib/why.h"
@@ -30,15 +31,12 @@ access_facts_load(const char *directory, struct access_facts *ret_facts)
 static bool
 has_rival(const struct access_facts *facts, const struct access_database *own)
 {
-	for (unsigned i = 0; i < facts->n; i++) {
-		const struct access_database *other = &facts->databases[i];
-
+	EACH_OF (other, facts->databases, facts->n)
 		if (other->claim != ACCESS_CLAIM_NONE &&
 		    other->owner != own->owner &&
 		    other->port + 1 >= own->port &&
 		    other->port <= own->port + 1)
 			return true;
-	}
 	return false;
 }
 
@@ -144,9 +142,9 @@ access_opening_needs(const struct access_routes *routes,
 static const struct access_node *
 find_node(const struct access_nodes *nodes, uint32_t id)
 {
-	for (unsigned i = 0; i < nodes->n; i++)
-		if (nodes->nodes[i].id == id)
-			return &nodes->nodes[i];
+	EACH_OF (node, nodes->nodes, nodes->n)
+		if (node->id == id)
+			return node;
 	return NULL;
 }
 
@@ -237,8 +235,7 @@ access_nodes_judge(const struct access_neighbours *neighbours,
 	memset(&next, 0, sizeof(next));
 	next.refuses_others =
 	    database->nodes.refuses_others || neighbours->hosts != NULL;
-	for (unsigned i = 0; i < config_count(cluster); i++) {
-		const struct config_node *node = &cluster->nodes[i];
+	EACH_OF (node, cluster->nodes, config_count(cluster)) {
 		const struct peer *peer =
 		    peers_get(neighbours->peers, node->id);
 		const struct report *report =
@@ -268,17 +265,17 @@ access_nodes_proof(const struct access_nodes *nodes)
 	enum access_proof proof =
 	    nodes->n > 0 ? ACCESS_PROOF_FULL : ACCESS_PROOF_UNKNOWN;
 
-	for (unsigned i = 0; i < nodes->n; i++)
-		if (nodes->nodes[i].proof != ACCESS_PROOF_FULL &&
+	EACH_OF (node, nodes->nodes, nodes->n)
+		if (node->proof != ACCESS_PROOF_FULL &&
 		    proof != ACCESS_PROOF_WEAK)
-			proof = nodes->nodes[i].proof;
+			proof = node->proof;
 	return proof;
 }
 
 void
 access_nodes_forget_proofs(struct access_nodes *nodes)
 {
-	for (unsigned i = 0; i < nodes->n; i++)
-		if (nodes->nodes[i].proof == ACCESS_PROOF_FULL)
-			nodes->nodes[i].proof = ACCESS_PROOF_UNKNOWN;
+	EACH_OF (node, nodes->nodes, nodes->n)
+		if (node->proof == ACCESS_PROOF_FULL)
+			node->proof = ACCESS_PROOF_UNKNOWN;
 }

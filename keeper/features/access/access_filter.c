@@ -11,6 +11,7 @@
 #include "keeper/keeper.h"
 #include "keeper/services/store/disk_queue.h"
 #include "lib/account.h"
+#include "lib/array.h"
 #include "lib/log.h"
 #include "lib/text.h"
 #include "links/cmap_config.h"
@@ -189,11 +190,9 @@ find_members(
 	    pause_is_ordered(
 		view_last_record(&database->view), PAUSE_BY_MAINTENANCE))
 		return;
-	for (unsigned i = 0; i < config_count(cluster); i++)
-		if (connection_is_in_ring(
-			database->keeper, cluster->nodes[i].id))
-			neighbours->members[neighbours->nmembers++] =
-			    cluster->nodes[i].id;
+	EACH_OF (node, cluster->nodes, config_count(cluster))
+		if (connection_is_in_ring(database->keeper, node->id))
+			neighbours->members[neighbours->nmembers++] = node->id;
 }
 
 static void

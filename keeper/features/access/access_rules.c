@@ -7,6 +7,7 @@
 
 #include "keeper/features/access/access_facts.h"
 #include "keeper/features/access/peer_host.h"
+#include "lib/array.h"
 #include "lib/text.h"
 
 #define REJECT " reject with tcp reset\n"
@@ -66,10 +67,8 @@ add_node_sets(FILE *out, const struct config *cluster)
 {
 	struct address_list own = { 0 }, others = { 0 };
 
-	for (unsigned i = 0; i < config_count(cluster); i++)
-		append_node(
-		    cluster->nodes[i].id == cluster->self ? &own : &others,
-		    &cluster->nodes[i]);
+	EACH_OF (node, cluster->nodes, config_count(cluster))
+		append_node(node->id == cluster->self ? &own : &others, node);
 	for (unsigned p = 0; p < NPROTOCOLS; p++) {
 		add_set(out, "own", p, &own);
 		add_set(out, "others", p, &others);
@@ -87,16 +86,16 @@ refuses_nodes(const struct access_database *database)
 {
 	bool refuses = database->nodes.refuses_others;
 
-	for (unsigned i = 0; i < database->nodes.n; i++)
-		refuses |= database->nodes.nodes[i].is_refused;
+	EACH_OF (node, database->nodes.nodes, database->nodes.n)
+		refuses |= node->is_refused;
 	return refuses && database->access != LOCAL_ACCESS_ALL;
 }
 
 static bool
 has_absent_nodes(const struct access_database *database)
 {
-	for (unsigned i = 0; i < database->nodes.n; i++)
-		if (database->nodes.nodes[i].is_absent)
+	EACH_OF (node, database->nodes.nodes, database->nodes.n)
+		if (node->is_absent)
 			return true;
 	return false;
 }
@@ -124,9 +123,7 @@ add_database_sets(FILE *out, const struct access_facts *facts, unsigned index)
 		{ "absent", has_absent_nodes(database), &absent } };
 	char name[32], text[IP_TEXT_MAX];
 
-	for (unsigned i = 0; i < database->regions.n; i++) {
-		const struct ip *address = &database->regions.addresses[i];
-
+	EACH_OF (address, database->regions.addresses, database->regions.n) {
 		regions.at[regions.n++] = *address;
 		if (!peer_host_is_member(cluster, ip_text(address, text)))
 			remote.at[remote.n++] = *address;
@@ -135,14 +132,13 @@ add_database_sets(FILE *out, const struct access_facts *facts, unsigned index)
 		if (cluster->nodes[i].id != cluster->self &&
 		    access_nodes_refuse(&database->nodes, cluster->nodes[i].id))
 			append_node(&refused, &cluster->nodes[i]);
-	for (unsigned i = 0; i < config_count(cluster); i++)
-		if (access_nodes_is_absent(
-			&database->nodes, cluster->nodes[i].id))
-			append_node(&absent, &cluster->nodes[i]);
-	for (unsigned k = 0; k < sizeof(sets) / sizeof(sets[0]); k++) {
-		snprintf(name, sizeof(name), "%s_%u", sets[k].name, index);
-		for (unsigned p = 0; sets[k].is_used && p < NPROTOCOLS; p++)
-			add_set(out, name, p, sets[k].addresses);
+	EACH_OF (node, cluster->nodes, config_count(cluster))
+		if (access_nodes_is_absent(&database->nodes, node->id))
+			append_node(&absent, node);
+	ARRAY_EACH (set, sets) {
+		snprintf(name, sizeof(name), "%s_%u", set->name, index);
+		for (unsigned p = 0; set->is_used && p < NPROTOCOLS; p++)
+			add_set(out, name, p, set->addresses);
 	}
 }
 
@@ -278,10 +274,10 @@ add_exceptions(FILE *out, unsigned protocol, const char *field,
 	int family = protocols[protocol].family;
 	char text[IP_TEXT_MAX];
 
-	for (unsigned i = 0; i < n; i++)
-		if (addresses[i].family == family)
+	EACH_OF (address, addresses, n)
+		if (address->family == family)
 			fprintf(out, "%s %s != %s ", protocols[protocol].ip,
-			    field, ip_text(&addresses[i], text));
+			    field, ip_text(address, text));
 }
 
 /* Rejects connections from the other nodes to any address here that is not one

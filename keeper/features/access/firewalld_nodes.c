@@ -9,6 +9,7 @@
 #include "gauss/files/small_file.h"
 #include "keeper/features/access/peer_host.h"
 #include "keeper/keeper.h"
+#include "lib/array.h"
 #include "lib/firewalld_sets.h"
 #include "lib/log.h"
 #include "lib/process.h"
@@ -101,14 +102,12 @@ fill_set(struct firewalld_outcome *outcome, const struct set *set,
 		return false;
 	strcpy(entries, output);
 	nformer = peer_host_strangers(cluster, entries, former, ENTRIES_MAX);
-	for (unsigned i = 0; i < cluster->nnodes; i++) {
-		const struct config_node *node = &cluster->nodes[i];
-
+	EACH_OF (node, cluster->nodes, cluster->nnodes) {
 		if (node->naddresses == 0)
 			nformer = 0;
-		for (unsigned j = 0; j < node->naddresses; j++)
+		EACH_OF (address, node->addresses, node->naddresses)
 			if (!change_entry(outcome, set, is_permanent, "add",
-				&node->addresses[j], entries))
+				address, entries))
 				return false;
 	}
 	for (unsigned i = 0; i < nformer; i++)
@@ -187,8 +186,8 @@ close_service(struct firewalld_outcome *outcome)
 
 	if (!sets_admit_pcs(outcome))
 		return false;
-	for (unsigned i = 0; i < FIREWALLD_NODES_SETS; i++)
-		if (firewall_cmd(outcome, NULL, false, sets[i].query) == NULL) {
+	EACH_OF (set, sets, FIREWALLD_NODES_SETS)
+		if (firewall_cmd(outcome, NULL, false, set->query) == NULL) {
 			why_prefix(&outcome->left_open,
 			    "firewalld does not confirm the nodes' rules, which gaussha prepare adds");
 			return false;

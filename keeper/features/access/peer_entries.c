@@ -8,6 +8,7 @@
 #include "keeper/core/promotion/activity.h"
 #include "keeper/keeper.h"
 #include "keeper/services/store/disk_queue.h"
+#include "lib/array.h"
 #include "lib/log.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -68,8 +69,8 @@ note_removed(struct peer_entries *state, const struct ip *address)
 static bool
 has_all_addresses(const struct config *cluster)
 {
-	for (unsigned i = 0; i < cluster->nnodes; i++)
-		if (cluster->nodes[i].naddresses == 0)
+	EACH_OF (node, cluster->nodes, cluster->nnodes)
+		if (node->naddresses == 0)
 			return false;
 	return true;
 }
@@ -115,11 +116,9 @@ on_cluster_read(void *context)
 	state->nremoved = n;
 	if (state->cluster.nnodes == 0)
 		note_stored(state);
-	for (unsigned i = 0; i < state->cluster.nnodes; i++)
-		for (unsigned j = 0; j < state->cluster.nodes[i].naddresses;
-		     j++)
-			note_removed(
-			    state, &state->cluster.nodes[i].addresses[j]);
+	EACH_OF (node, state->cluster.nodes, state->cluster.nnodes)
+		for (unsigned j = 0; j < node->naddresses; j++)
+			note_removed(state, &node->addresses[j]);
 	state->cluster = *state->page;
 	state->is_current = true;
 }
@@ -230,9 +229,7 @@ add_missing(
 			moment_between_ms(state->read_at, now) < FRESH_MS;
 	char host[PEER_HOST_MAX];
 
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct peer *peer = &peers->peer[i];
-
+	EACH_OF (peer, peers->peer, peers->npeers) {
 		if (!may_be_missing(database, peer, now) ||
 		    (state->is_current && is_complete(database) &&
 			!settings_exchange_is_asked(database, peer->node, now)))
@@ -345,9 +342,9 @@ append_addresses(
 {
 	char host[PEER_HOST_MAX];
 
-	for (unsigned i = 0; i < n; i++)
+	EACH_OF (address, addresses, n)
 		text_append(
-		    text, STORE_BYTES_MAX, "%s ", ip_text(&addresses[i], host));
+		    text, STORE_BYTES_MAX, "%s ", ip_text(address, host));
 }
 
 static void
@@ -362,9 +359,8 @@ store_hosts(struct keeper *keeper)
 		return;
 	text[0] = '\0';
 	append_addresses(text, cluster->nodes[self].addresses, 1);
-	for (unsigned i = 0; i < cluster->nnodes; i++)
-		append_addresses(text, cluster->nodes[i].addresses,
-		    cluster->nodes[i].naddresses);
+	EACH_OF (node, cluster->nodes, cluster->nnodes)
+		append_addresses(text, node->addresses, node->naddresses);
 	for (unsigned i = 0; i < state->nremoved; i++)
 		if (is_pending(keeper, &state->removed[i]))
 			TEXT_APPEND(text, "%s ", state->removed[i].host);

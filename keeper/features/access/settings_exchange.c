@@ -2,6 +2,7 @@
 #include "keeper/features/access/settings_exchange.h"
 
 #include "keeper/keeper.h"
+#include "lib/array.h"
 #include "lib/log.h"
 
 /* A request for the settings, and a received answer, expire after this time,
@@ -66,9 +67,7 @@ note_requester(
 	    &database->keeper->settings_exchange;
 	struct settings_requester *slot = &exchange->requesters[0];
 
-	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++) {
-		struct settings_requester *one = &exchange->requesters[i];
-
+	EACH_OF (one, exchange->requesters, PARTITION_NODES_MAX) {
 		if (one->node == node && one->database == database) {
 			slot = one;
 			break;
@@ -89,11 +88,9 @@ settings_exchange_is_asked(
 	struct settings_exchange *exchange =
 	    &database->keeper->settings_exchange;
 
-	for (unsigned i = 0; i < PARTITION_NODES_MAX; i++)
-		if (exchange->requesters[i].node == node &&
-		    exchange->requesters[i].database == database)
-			return moment_between_ms(
-				   exchange->requesters[i].at, now) < FRESH_MS;
+	EACH_OF (requester, exchange->requesters, PARTITION_NODES_MAX)
+		if (requester->node == node && requester->database == database)
+			return moment_between_ms(requester->at, now) < FRESH_MS;
 	return false;
 }
 

@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "keeper/keeper.h"
+#include "lib/array.h"
 #include "lib/log.h"
 #include "lib/run.h"
 #include "lib/text.h"
@@ -96,11 +97,9 @@ forget_removed(const void *subject)
 
 	if (!pacemaker_known_nodes(&known, deadline, NULL))
 		return false;
-	for (unsigned i = 0; i < known.n; i++)
-		if (known.nodes[i].id != 0 &&
-		    !is_listed(keeper, &known.nodes[i]))
-			is_done &=
-			    forget_node(keeper, &known.nodes[i], deadline);
+	EACH_OF (node, known.nodes, known.n)
+		if (node->id != 0 && !is_listed(keeper, node))
+			is_done &= forget_node(keeper, node, deadline);
 	return is_done;
 }
 

@@ -11,6 +11,7 @@
 #include "keeper/services/database/database_list.h"
 #include "keeper/services/group/port_results.h"
 #include "keeper/services/sql/db_worker_request.h"
+#include "lib/array.h"
 #include "lib/log.h"
 
 /*
@@ -134,10 +135,9 @@ static bool
 has_stream(
     const struct db_worker_observation *seen, const struct report *report)
 {
-	for (unsigned i = 0; i < seen->nsenders; i++)
-		if (strcasecmp(
-			seen->senders[i].name, report->application_name) == 0 &&
-		    state_query_is_streaming(&seen->senders[i]))
+	EACH_OF (sender, seen->senders, seen->nsenders)
+		if (strcasecmp(sender->name, report->application_name) == 0 &&
+		    state_query_is_streaming(sender))
 			return report->receiving;
 	return false;
 }
@@ -313,9 +313,7 @@ judge_group(struct commit_wait *wait, const struct db_worker_observation *seen,
 
 	wait->nneeded = group->k;
 	wait->nstreaming = 0;
-	for (unsigned i = 0; i < seen->nsenders; i++) {
-		const struct sender *sender = &seen->senders[i];
-
+	EACH_OF (sender, seen->senders, seen->nsenders) {
 		if (!counts_for(sender, group))
 			continue;
 		wait->nstreaming++;

@@ -17,6 +17,7 @@
 #include "gauss/sessions/session.h"
 #include "keeper/features/history/export_request.h"
 #include "keeper/services/sql/worker_exec.h"
+#include "lib/array.h"
 #include "lib/moment.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -233,16 +234,12 @@ end_texts(struct export_request *request)
 	UNTRUSTED_END_TEXT(request->cluster);
 	UNTRUSTED_END_TEXT(request->database);
 	UNTRUSTED_END_TEXT(request->node);
-	for (unsigned i = 0; i < HISTORY_MAX; i++) {
-		struct export_promotion *entry = &request->entries[i];
-
+	EACH_OF (entry, request->entries, HISTORY_MAX) {
 		UNTRUSTED_END_TEXT(entry->from);
 		UNTRUSTED_END_TEXT(entry->to);
 		UNTRUSTED_END_TEXT(entry->cause);
 	}
-	for (unsigned i = 0; i < FENCINGS_MAX; i++) {
-		struct fencing *entry = &request->fencings.entries[i];
-
+	EACH_OF (entry, request->fencings.entries, FENCINGS_MAX) {
 		UNTRUSTED_END_TEXT(entry->target);
 		UNTRUSTED_END_TEXT(entry->by);
 		UNTRUSTED_END_TEXT(entry->device);

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "keeper/keeper.h"
+#include "lib/array.h"
 #include "lib/log.h"
 #include "lib/loop.h"
 #include "lib/proc_table.h"
@@ -27,9 +28,7 @@ publish_attributes(const struct pacemaker_worker_message *message,
 	struct attribute lasting = { .name = NULL };
 	unsigned n = 0;
 
-	for (unsigned i = 0; i < message->nattributes; i++) {
-		const struct pacemaker_worker_attribute *from =
-		    &message->attributes[i];
+	EACH_OF (from, message->attributes, message->nattributes) {
 		struct attribute *to =
 		    from->lasts ? &lasting : &attributes[n++];
 
@@ -295,8 +294,8 @@ stop_watching(const struct keeper *keeper, struct pacemaker_daemon *one)
 void
 pacemaker_watch_done(struct keeper *keeper)
 {
-	for (size_t i = 0; i < PACEMAKER_DAEMONS; i++)
-		stop_watching(keeper, &keeper->pacemaker_daemons[i]);
+	EACH_OF (pacemaker_daemon, keeper->pacemaker_daemons, PACEMAKER_DAEMONS)
+		stop_watching(keeper, pacemaker_daemon);
 }
 
 static void
@@ -343,9 +342,7 @@ find_daemon(struct keeper *keeper, struct pacemaker_daemon *one)
 void
 pacemaker_watch_tick(struct keeper *keeper, struct moment now)
 {
-	for (size_t i = 0; i < PACEMAKER_DAEMONS; i++) {
-		struct pacemaker_daemon *one = &keeper->pacemaker_daemons[i];
-
+	EACH_OF (one, keeper->pacemaker_daemons, PACEMAKER_DAEMONS) {
 		if (one->fd >= 0 ||
 		    moment_between_ms(one->searched_at, now) < SEARCH_MS)
 			continue;

@@ -7,6 +7,7 @@
 #include "keeper/database.h"
 #include "keeper/features/pacemaker/decide_score.h"
 #include "keeper/features/region/region_run.h"
+#include "lib/array.h"
 
 /* For this long after the loss of a primary, the scores are not changed. That
  * gives each keeper time to observe its standby's last position. */
@@ -112,16 +113,13 @@ seems_behind(const struct database *database, struct moment now)
 	if (lsn_cmp(own->lsn, observer->seen.state.lsn) != 0)
 		/* The standby's latest position is not in its report yet. */
 		return true;
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct peer *peer = &peers->peer[i];
-
+	EACH_OF (peer, peers->peer, peers->npeers)
 		if (peer->node != database->self &&
 		    peers_presence(peer, now) == PEERS_REPORTING &&
 		    is_later(&peer->report, own) &&
 		    (is_given || moment_between_ms(
 				     observer->observed_at, peer->moved) >= 0))
 			return true;
-	}
 	return false;
 }
 
@@ -254,13 +252,13 @@ score_facts_have_other_candidate(
 	struct promotion_facts world;
 
 	simulate(database, now, &world);
-	for (unsigned i = 0; i < world.ncandidates; i++) {
+	EACH_OF (candidate, world.candidates, world.ncandidates) {
 		const struct report *report;
 
-		world.node = world.candidates[i].data.node;
+		world.node = candidate->data.node;
 		report = peers_find(&database->peers, world.node, now);
-		if (world.node != database->self &&
-		    !world.candidates[i].needs_build && !report->sick &&
+		if (world.node != database->self && !candidate->needs_build &&
+		    !report->sick &&
 		    !stop_watch_is_no_better(database, report) &&
 		    decide_promotion(&world).veto == PROMOTION_SAFE)
 			return true;

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "keeper/keeper.h"
+#include "lib/array.h"
 #include "lib/log.h"
 #include "lib/sock_diag.h"
 
@@ -107,13 +108,10 @@ local_replay_position(
 
 	if (own->replayed_all)
 		replayed = own->lsn;
-	for (unsigned i = 0; i < primary->nsenders; i++) {
-		const struct report_sender *sender = &primary->senders[i];
-
+	EACH_OF (sender, primary->senders, primary->nsenders)
 		if (strcasecmp(sender->name, database->application_name) == 0 &&
 		    lsn_cmp(sender->replayed, replayed) > 0)
 			replayed = sender->replayed;
-	}
 	return replayed;
 }
 

@@ -6,6 +6,7 @@
 #include "keeper/core/sync/syncrep_facts.h"
 #include "keeper/keeper.h"
 #include "keeper/services/store/store.h"
+#include "lib/array.h"
 #include "lib/log.h"
 #include "lib/text.h"
 
@@ -13,12 +14,11 @@ static bool
 has_replayed(const struct member *member, struct lsn position,
     const struct sender_fact senders[], unsigned nsenders)
 {
-	for (unsigned i = 0; i < nsenders; i++) {
-		struct member data = { senders[i].node,
-			senders[i].incarnation };
+	EACH_OF (sender, senders, nsenders) {
+		struct member data = { sender->node, sender->incarnation };
 
 		if (rule_same_data(member, &data) &&
-		    lsn_cmp(senders[i].replayed, position) >= 0)
+		    lsn_cmp(sender->replayed, position) >= 0)
 			return true;
 	}
 	return false;
@@ -34,14 +34,14 @@ reached_by(const struct rule_group *group, const struct sender_fact senders[],
 {
 	struct lsn best = { 0 };
 
-	for (unsigned i = 0; i < nsenders; i++) {
+	EACH_OF (sender, senders, nsenders) {
 		unsigned n = 0;
 
-		for (unsigned m = 0; m < group->nmembers; m++)
-			n += has_replayed(&group->members[m],
-			    senders[i].replayed, senders, nsenders);
-		if (n >= group->k && lsn_cmp(senders[i].replayed, best) > 0)
-			best = senders[i].replayed;
+		EACH_OF (member, group->members, group->nmembers)
+			n += has_replayed(
+			    member, sender->replayed, senders, nsenders);
+		if (n >= group->k && lsn_cmp(sender->replayed, best) > 0)
+			best = sender->replayed;
 	}
 	return best;
 }
@@ -50,9 +50,8 @@ struct lsn
 decide_watermark(const struct rule *rule, struct lsn end,
     const struct sender_fact senders[], unsigned nsenders)
 {
-	for (unsigned g = 0; g < rule->ngroups; g++) {
-		struct lsn reached =
-		    reached_by(&rule->groups[g], senders, nsenders);
+	EACH_OF (group, rule->groups, rule->ngroups) {
+		struct lsn reached = reached_by(group, senders, nsenders);
 
 		if (lsn_cmp(reached, end) < 0)
 			end = reached;
@@ -87,13 +86,10 @@ decide_content_last_loss(const struct history *history)
 
 	if (history->n == HISTORY_MAX)
 		loss.term = history->entries[0].term - 1;
-	for (unsigned i = 0; i < history->n; i++) {
-		const struct promotion_entry *entry = &history->entries[i];
-
+	EACH_OF (entry, history->entries, history->n)
 		if (history_may_have_lost(entry) || is_first_promotion(entry))
 			loss = (struct content_loss){ entry->term,
 				(uint32_t)entry->when_s };
-	}
 	return loss;
 }
 
@@ -178,10 +174,7 @@ may_have_revived_commits(const struct content_facts *facts, uint64_t term)
 {
 	bool is_after_loss = false;
 
-	for (unsigned i = 0; i < facts->history->n; i++) {
-		const struct promotion_entry *entry =
-		    &facts->history->entries[i];
-
+	EACH_OF (entry, facts->history->entries, facts->history->n) {
 		if (entry->term == term &&
 		    acknowledged_lsn(facts).bytes > entry->lsn.bytes)
 			return false;
@@ -218,9 +211,7 @@ judge_promotions(const struct content_facts *facts, uint64_t term)
 
 	if (history->n == HISTORY_MAX && history->entries[0].term > term + 1)
 		content = CONTENT_UNPROVEN;
-	for (unsigned i = 0; i < history->n; i++) {
-		const struct promotion_entry *entry = &history->entries[i];
-
+	EACH_OF (entry, history->entries, history->n) {
 		if (entry->term <= term)
 			continue;
 		if (entry->lsn.bytes != 0 &&
@@ -251,9 +242,9 @@ judge_last_promotion(const struct content_facts *facts, enum content so_far)
 	const struct history *history = facts->history;
 	const struct promotion_entry *last = NULL;
 
-	for (unsigned i = 0; i < history->n; i++)
-		if (history->entries[i].term <= facts->primary_term)
-			last = &history->entries[i];
+	EACH_OF (entry, history->entries, history->n)
+		if (entry->term <= facts->primary_term)
+			last = entry;
 	if (last != NULL && last->term == facts->primary_term)
 		return so_far;
 	if (last != NULL && strcmp(last->to, facts->primary) == 0)

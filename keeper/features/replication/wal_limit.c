@@ -8,6 +8,7 @@
 
 #include "cpg/partition.h"
 #include "keeper/database.h"
+#include "lib/array.h"
 #include "lib/log.h"
 #include "lib/text.h"
 
@@ -345,8 +346,7 @@ find_absent(const struct peers *peers, const struct slot_names *names,
 	const struct peer *absent = NULL;
 
 	*ret_mb = 0;
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct peer *peer = &peers->peer[i];
+	EACH_OF (peer, peers->peer, peers->npeers) {
 		uint32_t mb = wal_forecast_retained_mb(peers, peer, now);
 
 		if (mb > *ret_mb &&
@@ -430,22 +430,16 @@ void
 wal_slot_names_update(struct slot_names *names, const struct peers *peers,
     const struct partition_verdict *cluster)
 {
-	for (unsigned i = 0; i < names->n; i++) {
-		struct slot_owner *one = &names->list[i];
-
+	EACH_OF (one, names->list, names->n)
 		if (!partition_is_configured(cluster, one->node) ||
 		    has_another_name(peers_get(peers, one->node), one->name))
 			one->node = 0;
-	}
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		const struct peer *peer = &peers->peer[i];
-
+	EACH_OF (peer, peers->peer, peers->npeers)
 		if (peer->has_report &&
 		    peer->report.application_name[0] != '\0' &&
 		    partition_is_configured(cluster, peer->node))
 			add_name(
 			    names, peer->report.application_name, peer->node);
-	}
 }
 
 /* True for a slot name of openGauss's installer, such as "dn_6002". */

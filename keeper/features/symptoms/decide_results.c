@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "keeper/database.h"
+#include "lib/array.h"
 #include "lib/id_list.h"
 
 /*
@@ -78,8 +79,8 @@ list_standbys(struct results *results, const struct database *database)
 
 	if (cluster->nvoters == 0)
 		return;
-	for (unsigned i = 0; i < cluster->nvoters; i++) {
-		uint32_t node = cluster->voters[i].node;
+	EACH_OF (voter, cluster->voters, cluster->nvoters) {
+		uint32_t node = voter->node;
 		const struct standby_results *known =
 		    decide_results_of(results, node);
 
@@ -227,9 +228,7 @@ decide_results(
 	 * Without a primary no standby can stream, so that time is not counted
 	 * against the standbys.
 	 */
-	for (unsigned i = 0; i < results->nstandbys; i++) {
-		struct standby_results *standby = &results->standbys[i];
-
+	EACH_OF (standby, results->standbys, results->nstandbys) {
 		if (has_source)
 			judge_standby(standby, &database->peers, step_ms, now);
 		else

@@ -8,6 +8,7 @@
 #include "fencing/tolerance.h"
 #include "gauss/sessions/session.h"
 #include "keeper/core/record/region.h"
+#include "lib/array.h"
 #include "lib/id_list.h"
 
 /*
@@ -53,9 +54,7 @@ peers_regroup(struct peers *peers, const uint32_t nodes[], unsigned n)
 {
 	/* The known members are marked first, so that adding a new node does
 	 * not drop one of them from the table. */
-	for (unsigned i = 0; i < peers->npeers; i++) {
-		struct peer *peer = &peers->peer[i];
-
+	EACH_OF (peer, peers->peer, peers->npeers) {
 		peer->has_run &= peer->is_member;
 		peer->is_member = id_list_has(nodes, n, peer->node);
 		peer->is_current = false;

@@ -8,6 +8,7 @@
 
 #include "fencing/lease.h"
 #include "keeper/keeper.h"
+#include "lib/array.h"
 #include "lib/id_list.h"
 #include "lib/why.h"
 
@@ -222,9 +223,9 @@ qdevice_state_fill_status(const struct qdevice_state *state, uint32_t self,
 	memset(ret_status, 0, sizeof(*ret_status));
 	ret_status->ring = state->ring;
 	ret_status->lease_ms = state->lease_ms;
-	for (unsigned i = 0; i < state->nnodes; i++)
-		if (state->nodes[i].node != self)
-			add_echo(&state->nodes[i], now, ret_status);
+	EACH_OF (node, state->nodes, state->nnodes)
+		if (node->node != self)
+			add_echo(node, now, ret_status);
 	if (record == NULL)
 		return;
 	ret_status->view = record->view;
@@ -264,9 +265,7 @@ compare_leases(const struct lease *lease, struct qdevice *status)
 {
 	int64_t shortest_ms = status->lease_ms;
 
-	for (unsigned i = 0; i < LEASE_NODES_MAX; i++) {
-		const struct lease_peer *peer = &lease->peers[i];
-
+	EACH_OF (peer, lease->peers, LEASE_NODES_MAX) {
 		if (peer->lease_ms == 0 ||
 		    !id_list_has(status->members, status->nmembers, peer->node))
 			continue;

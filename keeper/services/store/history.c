@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "gauss/sessions/replay_readers.h"
+#include "lib/array.h"
 #include "lib/text.h"
 
 /* The number of entries with a lower term. */
@@ -57,9 +58,8 @@ lacks_ending(const struct promotion_entry *entry)
 void
 history_read_causes(struct history *history)
 {
-	for (unsigned i = 0; i < history->n; i++)
-		history->entries[i].lacks_ending =
-		    lacks_ending(&history->entries[i]);
+	EACH_OF (entry, history->entries, history->n)
+		entry->lacks_ending = lacks_ending(entry);
 }
 
 bool
@@ -182,8 +182,8 @@ history_export_to(struct history *history, const char *conninfo)
 	if (strcmp(history->exported_to, conninfo) == 0)
 		return false;
 	TEXT_COPY(history->exported_to, conninfo);
-	for (unsigned i = 0; i < history->n; i++)
-		history->entries[i].is_exported = false;
+	EACH_OF (entry, history->entries, history->n)
+		entry->is_exported = false;
 	return true;
 }
 
@@ -206,20 +206,18 @@ history_get_marks(
 {
 	TEXT_COPY(ret_marks->exported_to, history->exported_to);
 	ret_marks->n = 0;
-	for (unsigned i = 0; i < history->n; i++)
-		if (history->entries[i].is_exported)
+	EACH_OF (entry, history->entries, history->n)
+		if (entry->is_exported)
 			ret_marks->marks[ret_marks->n++] =
-			    (struct history_mark){ history->entries[i].term,
-				    history->entries[i].when_s };
+			    (struct history_mark){ entry->term, entry->when_s };
 }
 
 void
 history_set_marks(struct history *history, const struct history_marks *marks)
 {
 	(void)history_export_to(history, marks->exported_to);
-	for (unsigned i = 0; i < marks->n; i++)
-		(void)history_mark(
-		    history, marks->marks[i].term, marks->marks[i].when_s);
+	EACH_OF (mark, marks->marks, marks->n)
+		(void)history_mark(history, mark->term, mark->when_s);
 }
 
 unsigned
@@ -227,8 +225,8 @@ history_count_unexported(const struct history *history)
 {
 	unsigned n = 0;
 
-	for (unsigned i = 0; i < history->n; i++)
-		n += !history->entries[i].is_exported;
+	EACH_OF (entry, history->entries, history->n)
+		n += !entry->is_exported;
 	return n;
 }
 
