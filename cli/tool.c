@@ -51,8 +51,7 @@ tool_run_into(const char *const argv[], struct moment deadline,
 bool
 tool_run(const char *const argv[], struct run *run_it, struct why *why)
 {
-	return tool_run_into(
-	    argv, moment_after(moment_now(), TOOL_MS), run_it, NULL, 0, why);
+	return tool_run_into(argv, moment_in(TOOL_MS), run_it, NULL, 0, why);
 }
 
 bool
@@ -64,8 +63,7 @@ tool_set_property(
 		value[0] != '\0' ? value : NULL, NULL };
 	struct run tool;
 
-	return tool_run_into(
-	    argv, moment_after(moment_now(), timeout_ms), &tool, NULL, 0, why);
+	return tool_run_into(argv, moment_in(timeout_ms), &tool, NULL, 0, why);
 }
 
 const struct xpath_element *
@@ -73,8 +71,7 @@ tool_read_cib(const char *section, int64_t timeout_ms, struct why *why)
 {
 	struct cib_answer answer;
 
-	if (!cib_query(
-		section, moment_after(moment_now(), timeout_ms), &answer, why))
+	if (!cib_query(section, moment_in(timeout_ms), &answer, why))
 		return NULL;
 	return xpath_read(answer.text, answer.size, why);
 }

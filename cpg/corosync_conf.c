@@ -298,7 +298,7 @@ check_no_conflict(const char *text, struct why *why)
 	char path[64], value[64];
 
 	for (unsigned i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
-		snprintf(path, sizeof(path), "quorum.%s", options[i]);
+		TEXT_FORMAT(path, "quorum.%s", options[i]);
 		if (!corosync_conf_get(text, path, value, sizeof(value)) ||
 		    strcmp(value, "0") == 0)
 			continue;
@@ -492,7 +492,7 @@ corosync_conf_set_votes(const char *text, unsigned votes,
 {
 	char line[32];
 
-	snprintf(line, sizeof(line), "        votes: %u\n", votes);
+	TEXT_FORMAT(line, "        votes: %u\n", votes);
 	return replace_line(text, "quorum.device.votes", "quorum.device.model",
 	    line, ret_text, why);
 }
@@ -565,8 +565,7 @@ is_timer(const struct corosync_reader *reader, bool has_device)
 
 	if (line->kind != LINE_SETS || line->nname >= 64)
 		return false;
-	snprintf(key, sizeof(key), "%s%.*s", reader->path, (int)line->nname,
-	    line->name);
+	TEXT_FORMAT(key, "%s%.*s", reader->path, (int)line->nname, line->name);
 	if (text_has_word(
 		"quorum.device.timeout quorum.device.sync_timeout", key))
 		return has_device;

@@ -355,18 +355,16 @@ instance_environment(const struct instance *instance)
 	char *rest = more.text, *line;
 	size_t n = 7;
 
-	snprintf(
-	    gausshome, sizeof(gausshome), "GAUSSHOME=%s", instance->gausshome);
+	TEXT_FORMAT(gausshome, "GAUSSHOME=%s", instance->gausshome);
 	/* gs_ctl runs ps, awk, xargs and lsof when it has to kill a server. */
-	snprintf(path, sizeof(path),
+	TEXT_FORMAT(path,
 	    "PATH=%s/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:"
 	    "/sbin:/bin",
 	    instance->gausshome);
-	snprintf(libraries, sizeof(libraries), "LD_LIBRARY_PATH=%s/lib",
-	    instance->gausshome);
-	snprintf(home, sizeof(home), "HOME=%s", instance->home);
-	snprintf(user, sizeof(user), "USER=%s", instance->owner);
-	snprintf(logname, sizeof(logname), "LOGNAME=%s", instance->owner);
+	TEXT_FORMAT(libraries, "LD_LIBRARY_PATH=%s/lib", instance->gausshome);
+	TEXT_FORMAT(home, "HOME=%s", instance->home);
+	TEXT_FORMAT(user, "USER=%s", instance->owner);
+	TEXT_FORMAT(logname, "LOGNAME=%s", instance->owner);
 	more = instance->environment;
 	while (n < 7 + SERVER_ENVIRONMENT_COUNT &&
 	       (line = strsep(&rest, "\n")) != NULL && line[0] != '\0')

@@ -424,8 +424,7 @@ survey_make(const struct instance *instance, struct session *session,
 	ret_survey->port = instance->port;
 	ret_survey->has_no_unlogged_rows =
 	    state->role == ROLE_PRIMARY &&
-	    unlogged_files_are_empty(
-		instance, moment_after(moment_now(), UNLOGGED_MS));
+	    unlogged_files_are_empty(instance, moment_in(UNLOGGED_MS));
 	ret_survey->has_kept_copy = has_kept_copy(instance->datadir);
 	volumes_observe_usage(instance, deadline, &usage);
 	ret_survey->used_percent = usage.percent;

@@ -65,8 +65,7 @@ read_cache(const struct account_query *query, char *ret_text, size_t size,
 	if (fd < 0 || fstat(fd, &st) != 0 || !S_ISREG(st.st_mode) ||
 	    (st.st_uid != 0 && st.st_uid != geteuid()))
 		return 0;
-	length = read_whole(
-	    fd, ret_text, size, moment_after(moment_now(), AGAIN_MS));
+	length = read_whole(fd, ret_text, size, moment_in(AGAIN_MS));
 	*ret_is_fresh =
 	    length > 0 && st.st_mtime <= now && now - st.st_mtime < FRESH_S;
 	return length;
@@ -154,8 +153,7 @@ account_query(const struct account_query *query, char *ret_text, size_t size)
 
 	if (is_fresh)
 		return ncached;
-	until = moment_after(
-	    moment_now(), ncached > 0 ? AGAIN_MS : query->first_ms);
+	until = moment_in(ncached > 0 ? AGAIN_MS : query->first_ms);
 	text = malloc(size);
 	fd = text == NULL ? -1 : start_query(query, size, ncached > 0);
 	if (fd >= 0) {

@@ -2,7 +2,6 @@
 #include "lib/clean_environment.h"
 
 #include <limits.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -72,9 +71,9 @@ expand_link(char path[PATH_MAX], const char *link, size_t end)
 	ssize_t n = readlink(link, target, sizeof(target));
 	int nparent = (int)(strrchr(link, '/') - link) + 1;
 
-	if (n <= 0 || snprintf(whole, sizeof(whole), "%.*s%.*s%s",
-			  target[0] == '/' ? 0 : nparent, link, (int)n, target,
-			  path + end) >= PATH_MAX)
+	if (n <= 0 ||
+	    TEXT_FORMAT(whole, "%.*s%.*s%s", target[0] == '/' ? 0 : nparent,
+		link, (int)n, target, path + end) >= PATH_MAX)
 		return false;
 	strcpy(path, whole);
 	return true;
@@ -94,7 +93,7 @@ is_roots(const char *directory)
 	for (size_t end = 0; path[end] != '\0';) {
 		end += strspn(path + end, "/");
 		end += strcspn(path + end, "/");
-		snprintf(part, sizeof(part), "%.*s", (int)end, path);
+		TEXT_FORMAT(part, "%.*s", (int)end, path);
 		if (lstat(part, &st) != 0 || st.st_uid != 0)
 			return false;
 		if (S_ISLNK(st.st_mode)) {

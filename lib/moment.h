@@ -65,4 +65,9 @@ int64_t moment_lasted_ms(struct moment *since, bool holds, struct moment now);
 /* Compares two times of the wall clock, such as those of files. */
 bool moment_time_is_later(struct timespec a, struct timespec b);
 
+/* These compare with the present moment, so they are not for pure functions. */
+#define moment_in(ms)        moment_after(moment_now(), ms)
+#define moment_until_ms(t)   moment_left_ms(t, moment_now())
+#define moment_has_passed(t) (moment_until_ms(t) == 0)
+
 #endif

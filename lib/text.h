@@ -98,4 +98,7 @@ bool text_matches_any(
 /* Returns true if the text is not empty, and has only these characters. */
 bool text_has_only(const char *text, const char *characters);
 
+/* As TEXT_COPY(), with a format. */
+#define TEXT_FORMAT(array, ...) snprintf(array, TEXT_SIZE(array), __VA_ARGS__)
+
 #endif

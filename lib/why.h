@@ -58,4 +58,7 @@ enum why_code why_code(const struct why *why);
 void why_prefix(struct why *why, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+/* As why_prefix(), but evaluates to false. */
+#define why_fail_in(...) (why_prefix(__VA_ARGS__), false)
+
 #endif

@@ -57,8 +57,7 @@ ring_filter_set_within(const char *text, int64_t ms, struct why *why)
 	const char *const argv[] = { "nft", text, NULL };
 	static struct run nft;
 
-	nft = (struct run){ .argv = argv,
-		.deadline = moment_after(moment_now(), ms) };
+	nft = (struct run){ .argv = argv, .deadline = moment_in(ms) };
 	return run(&nft, why);
 }
 

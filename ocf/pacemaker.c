@@ -126,7 +126,7 @@ pacemaker_forget_node(const char *name, struct moment deadline, struct why *why)
 	while (pacemaker_known_nodes(&known, deadline, why)) {
 		if (pacemaker_node_by_name(&known, name) == NULL)
 			return true;
-		if (moment_left_ms(deadline, moment_now()) == 0)
+		if (moment_has_passed(deadline))
 			return why_fail(why,
 			    "Pacemaker's controller still has %s: run crm_node --force --remove %s until crm_node --list no longer shows it",
 			    name, name);
@@ -429,11 +429,9 @@ pacemaker_expire_failure(const char *resource, int64_t begun_s,
 	const struct attribute since = { time_name, begun },
 			       count = { count_name, "1" };
 
-	snprintf(time_name, sizeof(time_name), "last-failure-%.200s#monitor_1",
-	    resource);
-	snprintf(count_name, sizeof(count_name), "fail-count-%.200s#monitor_1",
-	    resource);
-	snprintf(begun, sizeof(begun), "%lld", (long long)begun_s);
+	TEXT_FORMAT(time_name, "last-failure-%.200s#monitor_1", resource);
+	TEXT_FORMAT(count_name, "fail-count-%.200s#monitor_1", resource);
+	TEXT_FORMAT(begun, "%lld", (long long)begun_s);
 	return pacemaker_set_attributes(&since, 1, deadline, why) &&
 	       pacemaker_set_attributes(&count, 1, deadline, why);
 }

@@ -471,8 +471,7 @@ params_metadatabase_fits(const struct opengauss_params *params, struct why *why)
 	if (params->metadatabase[0] == '\0' ||
 	    session_conninfo_is_fit(params->metadatabase, why))
 		return true;
-	why_prefix(why, "metadatabase");
-	return false;
+	return why_fail_in(why, "metadatabase");
 }
 
 /*

@@ -132,8 +132,7 @@ is_same_cluster(const struct storage_permit *own,
 	bool are_known = own->cluster != 0 && holder->cluster != 0;
 	char installation[24];
 
-	snprintf(
-	    installation, sizeof(installation), "%" PRIu64, own->installation);
+	TEXT_FORMAT(installation, "%" PRIu64, own->installation);
 	if (own->cluster != holder->cluster &&
 	    (are_known || lineage != LINEAGE_SAME))
 		return why_fail(why,

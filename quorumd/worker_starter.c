@@ -67,10 +67,9 @@ query_keeper(int fd)
 		 * than they are, which is the safe side.
 		 */
 		result.at = moment_now();
-		result.ok =
-		    client_ask(&request, moment_after(moment_now(), ASK_MS),
-			&answer, NULL, 0, &result.why) == CLIENT_ANSWERED &&
-		    answer.kind == ANSWER_DONE;
+		result.ok = client_ask(&request, moment_in(ASK_MS), &answer,
+				NULL, 0, &result.why) == CLIENT_ANSWERED &&
+			    answer.kind == ANSWER_DONE;
 		if (result.ok)
 			result.qdevice = answer.qdevice;
 		else if (result.why.text[0] == '\0')

@@ -94,10 +94,9 @@ task_fence(const struct options *options, struct why *why)
 		return TASK_FAILED;
 	}
 	(void)poll(NULL, 0, (int)options_seconds(options->delay) * 1000);
-	deadline = moment_after(
-	    moment_now(), options_seconds(options->timeout) * 1000);
+	deadline = moment_in(options_seconds(options->timeout) * 1000);
 	/* The keeper may be restarting, so errors are retried, too. */
-	while (moment_left_ms(deadline, moment_now()) > 0) {
+	while (!moment_has_passed(deadline)) {
 		if (ask_keeper(&request, deadline, &answer, why) &&
 		    answer.kind != ANSWER_WAITING)
 			break;
@@ -118,8 +117,7 @@ read_list(struct why *why)
 	struct request request = { .kind = REQUEST_FENCE_LIST };
 	struct answer answer;
 
-	return ask_keeper(
-	    &request, moment_after(moment_now(), ASK_MS), &answer, why);
+	return ask_keeper(&request, moment_in(ASK_MS), &answer, why);
 }
 
 /* Checks whether the keeper of this node replies. */

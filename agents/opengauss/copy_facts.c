@@ -85,7 +85,7 @@ copy_facts_explain_failure(
 	struct copy_source source;
 
 	(void)await_examination(
-	    observer, true, moment_after(moment_now(), EXPLAINED_MS), &source);
+	    observer, true, moment_in(EXPLAINED_MS), &source);
 	if (source.files.copy_error[0] != '\0')
 		why_set(ret_why, "the log of %s has: %s", source.name,
 		    source.files.copy_error);
@@ -151,14 +151,14 @@ query_size_in_child(const struct instance *instance, const void *argument,
 	static struct last_run last;
 	const struct size_question *question = argument;
 	struct size_answer *answer = ret_answer;
-	struct moment brief = moment_after(moment_now(), question->login_ms);
+	struct moment brief = moment_in(question->login_ms);
 	struct session_value name = { "" }, size;
 	struct server_state state;
 	SCOPED_SESSION *session = session_open_peer(
 	    instance, &question->peer, brief, NULL, &answer->error);
 
 	strcpy(last.directory, instance->datadir);
-	brief = moment_after(moment_now(), question->login_ms);
+	brief = moment_in(question->login_ms);
 	if (session == NULL ||
 	    !session_state(session, brief, &state, &answer->error) ||
 	    (state.role != ROLE_PRIMARY && question->needs_primary) ||
@@ -244,12 +244,11 @@ copy_facts_query_source(const struct agent_observer *observer,
 	const struct size_answer *answer = ask_source(&observer->instance,
 	    copy->source.host, question, deadline, &copy->size_error);
 
-	snprintf(facts->inspection.tablespaces,
-	    sizeof(facts->inspection.tablespaces), "%.*s", PATH_MAX - 1,
+	TEXT_FORMAT(facts->inspection.tablespaces, "%.*s", PATH_MAX - 1,
 	    answer->tablespaces);
 	if (answer->unreadable[0] != '\0') {
-		snprintf(unreadable->name, sizeof(unreadable->name), "%.*s",
-		    BAD_FILE_NAME_MAX - 1, answer->unreadable);
+		TEXT_FORMAT(unreadable->name, "%.*s", BAD_FILE_NAME_MAX - 1,
+		    answer->unreadable);
 		unreadable->error = EACCES;
 	}
 	/*
@@ -386,8 +385,8 @@ copy_facts_observe(const struct agent_observer *observer,
 
 	memset(copy, 0, sizeof(*copy));
 	inspection->tablespaces[0] = '\0';
-	copy->cannot_examine_source = !await_examination(observer, false,
-	    moment_after(moment_now(), EXAMINED_MS), &copy->source);
+	copy->cannot_examine_source = !await_examination(
+	    observer, false, moment_in(EXAMINED_MS), &copy->source);
 	copy->needed_mb = files->mb;
 	if (copy->cannot_examine_source || files->has_tablespaces)
 		copy_facts_query_source(

@@ -71,7 +71,7 @@ await_drained(const struct instance *instance, struct moment deadline)
 	struct drain drain;
 
 	while (end != END_KILL && end != END_SHUT_DOWN &&
-	       moment_left_ms(until, moment_now()) > 0) {
+	       !moment_has_passed(until)) {
 		end = drain_observe(session, until, &drain, NULL)
 			  ? decide_end(&drain)
 			  : END_SHUT_DOWN;
@@ -125,9 +125,8 @@ await_end(const struct instance *instance, pid_t postmaster, int fd,
 {
 	bool ended = false, is_over = false;
 
-	while (!ended && moment_left_ms(until, moment_now()) > 0) {
-		const int ms = (int)MIN(
-		    moment_left_ms(until, moment_now()), SAVED_POLL_MS);
+	while (!ended && !moment_has_passed(until)) {
+		const int ms = (int)MIN(moment_until_ms(until), SAVED_POLL_MS);
 
 		ended =
 		    has_ended(fd, ms) ||
@@ -209,8 +208,7 @@ end_starter(const struct agent_observer *observer, struct moment until)
 	if (fd < 0 || find_starter(observer) != starter)
 		return false;
 	while (process_find(&observer->instance, &pid) != PROCESS_RUNNING &&
-	       !has_ended(fd, BEGUN_POLL_MS) &&
-	       moment_left_ms(until, moment_now()) > 0)
+	       !has_ended(fd, BEGUN_POLL_MS) && !moment_has_passed(until))
 		;
 	end_helper(observer);
 	if (!has_ended(fd, 0) && process_signal(fd, starter, SIGKILL)) {
@@ -307,8 +305,7 @@ halt(struct agent_observer *observer, enum halt_until until,
 	end_helper(observer);
 	if (process_find(instance, &pid) == PROCESS_ABSENT)
 		return true;
-	if (death_prove(instance, pid, moment_after(moment_now(), DEATH_MS)) ==
-	    DEATH_DUMPING)
+	if (death_prove(instance, pid, moment_in(DEATH_MS)) == DEATH_DUMPING)
 		log_info(
 		    "The database in %s has crashed: process %d remains until its dump is complete",
 		    instance->datadir, (int)pid);

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/keeper.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -340,7 +339,7 @@ keeper_awaits_failover(const struct agent_observer *observer)
 
 	return send_plain_request(observer,
 	    (struct request){ .kind = REQUEST_FAILOVER_WAITS },
-	    moment_after(moment_now(), LATE_MS), &answer);
+	    moment_in(LATE_MS), &answer);
 }
 
 void
@@ -379,7 +378,7 @@ keeper_register(const struct agent_observer *observer,
 		return;
 	of.ndatabases = count_databases(&observer->instance);
 	if (facts->is_sick)
-		snprintf(of.sick, sizeof(of.sick), "%.255s", facts->fault.text);
+		TEXT_FORMAT(of.sick, "%.255s", facts->fault.text);
 	facts->is_registered = tell_keeper(
 	    observer, request, deadline, &answer, &facts->keeper_problem);
 	if (facts->is_registered) {
@@ -457,8 +456,8 @@ keeper_describe_source(const struct agent_observer *observer, bool is_last,
 	} text;
 
 	memset(ret_source, 0, sizeof(*ret_source));
-	if (client_ask(&request, moment_after(moment_now(), KEEPER_MS), &answer,
-		(char *)&text, sizeof(text), NULL) != CLIENT_ANSWERED)
+	if (client_ask(&request, moment_in(KEEPER_MS), &answer, (char *)&text,
+		sizeof(text), NULL) != CLIENT_ANSWERED)
 		return ANSWER_WAITING;
 	if (answer.kind == ANSWER_REFUSED)
 		return ANSWER_REFUSED;
@@ -478,7 +477,7 @@ keeper_report_rebuild_error(const struct agent_observer *observer,
 
 	TEXT_COPY(request.rebuild_error.text, error->text);
 	(void)send_plain_request(
-	    observer, request, moment_after(moment_now(), KEEPER_MS), &answer);
+	    observer, request, moment_in(KEEPER_MS), &answer);
 }
 
 void
@@ -488,7 +487,7 @@ keeper_report_rebuild_check(const struct agent_observer *observer)
 
 	(void)send_plain_request(observer,
 	    (struct request){ .kind = REQUEST_REBUILD_CHECKED },
-	    moment_after(moment_now(), KEEPER_MS), &answer);
+	    moment_in(KEEPER_MS), &answer);
 }
 
 void
@@ -512,7 +511,7 @@ keeper_grant(const struct agent_observer *observer, enum request_kind kind,
     struct moment until, struct answer *ret_answer, struct why *why)
 {
 	struct request request = { .kind = kind,
-		.grant = { (uint32_t)moment_left_ms(until, moment_now()),
+		.grant = { (uint32_t)moment_until_ms(until),
 		    "Pacemaker promotes it" } };
 
 	return ask_keeper(observer, &request, moment_within(until, KEEPER_MS),

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agents/opengauss/observe.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -243,8 +242,8 @@ is_socket_of_other_instance(
 	if (pid <= 0 || pid == facts->pid)
 		return false;
 	facts->failure = SESSION_REFUSED;
-	snprintf(facts->refusal, sizeof(facts->refusal),
-	    "process %ld has the socket of port %u", pid, instance->port);
+	TEXT_FORMAT(facts->refusal, "process %ld has the socket of port %u",
+	    pid, instance->port);
 	return true;
 }
 
@@ -268,7 +267,7 @@ query_new_session(struct agent_observer *observer, struct moment deadline,
 		facts->failure = SESSION_NO_ANSWER;
 		observe_close(observer);
 	}
-	snprintf(facts->refusal, sizeof(facts->refusal), "%.255s", why.text);
+	TEXT_FORMAT(facts->refusal, "%.255s", why.text);
 	return false;
 }
 

@@ -71,9 +71,8 @@ request_piece(const char *resource, uint32_t offset, struct moment until,
 
 	for (;;) {
 		*ret_has_keeper =
-		    client_ask(&request, moment_after(moment_now(), ASK_MS),
-			&answer, (char *)&text, sizeof(text),
-			&why) == CLIENT_ANSWERED;
+		    client_ask(&request, moment_in(ASK_MS), &answer,
+			(char *)&text, sizeof(text), &why) == CLIENT_ANSWERED;
 		if (*ret_has_keeper && answer.kind == ANSWER_DONE &&
 		    answer.ntext >= offsetof(struct primary_settings, piece)) {
 			memset(ret_settings, 0, sizeof(*ret_settings));
@@ -104,7 +103,7 @@ receive_files(const char *resource, struct moment deadline,
 		if (primary_settings_collect(ret_files, &settings))
 			return true;
 		why_set(why, "the primary's settings did not arrive in time");
-		if (moment_left_ms(deadline, moment_now()) == 0)
+		if (moment_has_passed(deadline))
 			break;
 	}
 	return false;

@@ -129,8 +129,7 @@ keep_superseded_data(const struct agent_observer *observer,
 	    kept_directory_move(instance, path, why))
 		return renew_directory(observer, path, &last, deadline, why);
 	publish_kept_copy(observer, KEPT_DIRECTORY_NOT, path, deadline);
-	why_prefix(why, "no copy can be kept");
-	return false;
+	return why_fail_in(why, "no copy can be kept");
 }
 
 /*
@@ -148,8 +147,7 @@ stop_and_keep_data(struct agent_observer *observer,
 	if (!can_keep(observer, facts, &last, why)) {
 		publish_kept_copy(
 		    observer, KEPT_DIRECTORY_NOT, why->text, deadline);
-		why_prefix(why, "no copy can be kept");
-		return false;
+		return why_fail_in(why, "no copy can be kept");
 	}
 	kept_directory_name(instance->datadir, (unsigned)time(NULL), path);
 	keeper_stand_down(observer, deadline);
@@ -226,7 +224,7 @@ adopt_source_name(const struct agent_observer *observer,
     bool *needs_full_build)
 {
 	const struct instance *instance = &observer->instance;
-	int64_t left_ms = moment_left_ms(deadline, moment_now());
+	int64_t left_ms = moment_until_ms(deadline);
 	struct why why = { "that server does not answer" };
 	char name[TABLESPACE_NAME_MAX];
 
@@ -348,8 +346,7 @@ begin_data_copy(struct agent_observer *observer,
 	log_lost_wal(facts);
 	keeper_stand_down(observer, deadline);
 	(void)lone_run_check(&observer->instance, observer->resource, NULL);
-	if (!halt(observer, HALT_ENDED, moment_after(moment_now(), BRIEF_MS),
-		why))
+	if (!halt(observer, HALT_ENDED, moment_in(BRIEF_MS), why))
 		return false;
 	if (!outside_audit_park(&observer->instance, why))
 		log_warning("%s", why->text);
@@ -438,7 +435,7 @@ static void
 inspect_for_copy(struct agent_observer *observer, struct agent_facts *facts,
     struct moment step_deadline)
 {
-	struct moment deadline = moment_after(moment_now(), BRIEF_MS);
+	struct moment deadline = moment_in(BRIEF_MS);
 	struct repair_inspection *inspection = &facts->inspection;
 	char node[NODE_NAME_MAX];
 

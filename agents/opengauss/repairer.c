@@ -167,7 +167,7 @@ make_transition(const struct repair_transition *row,
 		log_info("Repair: %s -> %s: %s", repair_step_text(row->step),
 		    repair_step_text(row->next), repair_event_text(row->event));
 	if (repair_act(row->action, observer, facts,
-		moment_after(moment_now(), (int64_t)STEP_S * 1000)))
+		moment_in((int64_t)STEP_S * 1000)))
 		return store_repair(observer, row, facts);
 	if (is_news)
 		log_warning("%s", facts->inspection.error.text);
@@ -218,8 +218,7 @@ static bool
 observe_for_repair(struct agent_observer *observer, bool must_register,
     struct agent_facts *facts)
 {
-	struct moment deadline =
-	    moment_after(moment_now(), (int64_t)STEP_S * 1000);
+	struct moment deadline = moment_in((int64_t)STEP_S * 1000);
 	const struct agent_facts before = *facts;
 	struct why leader;
 	bool is_rebuild =
@@ -300,9 +299,9 @@ static void
 repairer_run(int fd, struct agent_observer *observer, struct agent_facts *facts)
 {
 	int64_t interval_s = keeper_monitor_interval_s();
-	struct moment end = moment_after(
-	    moment_now(), 1000 * (interval_s > 0 ? interval_s + LATE_MONITOR_S
-						 : FIRST_MONITOR_S));
+	struct moment end =
+	    moment_in(1000 * (interval_s > 0 ? interval_s + LATE_MONITOR_S
+					     : FIRST_MONITOR_S));
 	bool is_woken = false;
 
 	/*
@@ -310,23 +309,21 @@ repairer_run(int fd, struct agent_observer *observer, struct agent_facts *facts)
 	 * this process from being ended. Otherwise monitors in quick succession
 	 * would end each repairer before its first step.
 	 */
-	if (!repairer_file_lock(
-		fd, REPAIRER_LIVES, moment_after(moment_now(), POLL_MS)) ||
+	if (!repairer_file_lock(fd, REPAIRER_LIVES, moment_in(POLL_MS)) ||
 	    (facts->memory.repair != REPAIR_IDLE &&
 		decide_repair(facts) != NULL &&
 		!repairer_file_lock(fd, REPAIRER_ACTS, moment_now())))
 		return;
 	(void)flock(fd, LOCK_UN);
-	while (moment_left_ms(end, moment_now()) > 0) {
+	while (!moment_has_passed(end)) {
 		if ((is_woken || facts->memory.repair != REPAIR_IDLE) &&
 		    !repairer_advance(fd, observer, is_woken, facts))
 			return;
 		if (facts->copy.is_own)
 			gs_ctl_skip_silent_nodes(facts->copy.pid);
-		is_woken =
-		    repairer_sleep(facts->memory.repair == REPAIR_IDLE
-				       ? moment_left_ms(end, moment_now())
-				       : repairer_pause_ms(facts));
+		is_woken = repairer_sleep(facts->memory.repair == REPAIR_IDLE
+					      ? moment_until_ms(end)
+					      : repairer_pause_ms(facts));
 	}
 }
 

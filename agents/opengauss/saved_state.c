@@ -165,10 +165,9 @@ saved_state_format(const struct saved_state_file *file, char *buf, size_t size)
 struct saved_state_file
 saved_state_open(const char *resource)
 {
-	struct saved_state_file file = {
-		.fd = run_file_lock(resource, RUN_SUFFIX_STATE,
-		    moment_after(moment_now(), LOCK_MS))
-	};
+	struct saved_state_file file = { .fd = run_file_lock(resource,
+					     RUN_SUFFIX_STATE,
+					     moment_in(LOCK_MS)) };
 	char text[TEXT_MAX] = "";
 
 	if (file.fd >= 0 && pread(file.fd, text, sizeof(text) - 1, 0) > 0)

@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <poll.h>
-#include <stdio.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
@@ -19,6 +18,7 @@
 #include "lib/arp_ndisc.h"
 #include "lib/file.h"
 #include "lib/log.h"
+#include "lib/text.h"
 
 /*
  * Pause between two rounds of ARP or neighbour probes while another machine has
@@ -66,8 +66,7 @@ probe_network(struct vip_facts *facts, const struct vip_params *params,
 		if (!observe_conflict(
 			facts, link_of(facts), params, call->deadline, why))
 			return false;
-		if (facts->probe == PROBE_SILENT ||
-		    moment_left_ms(end, moment_now()) == 0)
+		if (facts->probe == PROBE_SILENT || moment_has_passed(end))
 			return true;
 		address_permit_contest(facts->target.text, params->database,
 		    call->deadline, facts->prober_node);
@@ -122,8 +121,7 @@ add_address(
 	int result;
 
 	(void)decide_location(facts, &location, NULL);
-	snprintf(label, sizeof(label), "%s:%s", location.link->name,
-	    target->iflabel);
+	TEXT_FORMAT(label, "%s:%s", location.link->name, target->iflabel);
 	result =
 	    netlink_add_address(deadline, location.link->index, &target->ip,
 		location.prefix, target->iflabel[0] == '\0' ? NULL : label);
@@ -191,9 +189,8 @@ static void
 notify_neighbours(
     struct packet *packet, const struct link *link, const struct ip *ip)
 {
-	SCOPED_ANSWER list =
-	    netlink_list(moment_after(moment_now(), NEIGHBOURS_MS), ip->family,
-		NETLINK_NEIGHBOURS);
+	SCOPED_ANSWER list = netlink_list(
+	    moment_in(NEIGHBOURS_MS), ip->family, NETLINK_NEIGHBOURS);
 	bool forwards = ip->family == AF_INET6 && is_router(link);
 	bool has_asked = false;
 	uint8_t bytes[NDISC_BYTES_MAX];
@@ -251,7 +248,7 @@ announce_if_here(const struct link *link, const struct ip *ip)
 {
 	SCOPED_FD lock = background_open_lock(ip);
 
-	if (background_lock(lock, moment_after(moment_now(), LOCK_MS)) &&
+	if (background_lock(lock, moment_in(LOCK_MS)) &&
 	    observe_is_here(link, ip))
 		(void)announce_once(link, ip, NULL);
 }
@@ -453,7 +450,7 @@ elsewhere_status(
 	    !pacemaker_node_name(self, deadline, NULL))
 		return status;
 	pacemaker_failed_attribute(call->instance, mark);
-	snprintf(value, sizeof(value), "%" PRId64, now_s);
+	TEXT_FORMAT(value, "%" PRId64, now_s);
 	if (!pacemaker_set_attributes(&failed, 1, deadline, NULL) ||
 	    may_be_elsewhere(mark, self, now_s, deadline))
 		return status;

@@ -105,10 +105,8 @@ address_permit_acquire(const char *address, const char *database,
 		if (has_answer)
 			*why = answer.why;
 		if ((has_answer && answer.kind == ANSWER_REFUSED) ||
-		    moment_left_ms(deadline, moment_now()) == 0) {
-			why_prefix(why, "%s is not taken", address);
-			return false;
-		}
+		    moment_has_passed(deadline))
+			return why_fail_in(why, "%s is not taken", address);
 		if (is_first)
 			log_info("%s is not taken yet: %s", address, why->text);
 		if (has_answer)

@@ -169,7 +169,7 @@ observe_host(const struct target *target, struct moment deadline,
 		facts = (struct vip_facts){ .target = *target };
 		result = read_host(deadline, &facts);
 	} while ((result == -ENODEV || result == -EAGAIN) &&
-		 moment_left_ms(deadline, moment_now()) > 0);
+		 !moment_has_passed(deadline));
 	if (result != 0)
 		return why_fail(why,
 		    "cannot read the addresses of this host: %s",
@@ -198,8 +198,7 @@ send_probes(struct packet *packet, const struct link *link, const struct ip *ip,
 		return false;
 	for (unsigned i = 0; i < params->probe_tries && !answer->is_contested;
 	     i++) {
-		struct moment until =
-		    moment_after(moment_now(), params->probe_wait_ms);
+		struct moment until = moment_in(params->probe_wait_ms);
 
 		if (moment_between_ms(until, deadline) < 0)
 			return why_fail(why,
@@ -260,7 +259,7 @@ observe_conflict(struct vip_facts *facts, const struct link *link,
 bool
 observe_is_here(const struct link *link, const struct ip *ip)
 {
-	struct moment deadline = moment_after(moment_now(), LIST_MS);
+	struct moment deadline = moment_in(LIST_MS);
 	struct netlink_address address;
 	int error = -EAGAIN;
 
@@ -286,7 +285,7 @@ observe_stays_until(
 	SCOPED_FD events = netlink_open_events();
 
 	while (events >= 0 && observe_is_here(link, ip)) {
-		int64_t left = moment_left_ms(due, moment_now());
+		int64_t left = moment_until_ms(due);
 
 		if (left == 0)
 			return true;

@@ -39,6 +39,7 @@
 #include "lib/array.h"
 #include "lib/file.h"
 #include "lib/shell_words.h"
+#include "lib/text.h"
 #include "lib/tree.h"
 #include "lib/why.h"
 
@@ -383,15 +384,14 @@ add_copies(
 static bool
 serve_list(const void *arguments, struct json *data, struct why *why)
 {
-	const struct moment deadline = moment_after(moment_now(), MEASURE_MS);
+	const struct moment deadline = moment_in(MEASURE_MS);
 	static struct last_run last;
 	static struct cib cib;
 
 	(void)arguments;
-	if (!cib_query_resources(&cib, why)) {
-		why_prefix(why, "Pacemaker's configuration cannot be read");
-		return false;
-	}
+	if (!cib_query_resources(&cib, why))
+		return why_fail_in(
+		    why, "Pacemaker's configuration cannot be read");
 	json_open(data, "copies", '[');
 	EACH_OF (database, cib.databases, cib.ndatabases)
 		if (last_run_read_owner(
@@ -419,11 +419,9 @@ print_copy(const char *node, int width, const struct listed_copy *copy)
 	envelope_add_members(result_data(), &listed_copy_table, copy);
 	json_close(result_data(), '}');
 	if (copy->kb >= 10 * 1024 * 1024)
-		snprintf(size, sizeof(size), "%" PRId64 " GB",
-		    copy->kb / 1024 / 1024);
+		TEXT_FORMAT(size, "%" PRId64 " GB", copy->kb / 1024 / 1024);
 	else if (copy->kb > 0)
-		snprintf(
-		    size, sizeof(size), "%" PRId64 " MB", copy->kb / 1024 + 1);
+		TEXT_FORMAT(size, "%" PRId64 " MB", copy->kb / 1024 + 1);
 	output_line_format(stdout, "%-*s  %7s  %s  %s  %s", width, node, size,
 	    language_pad(
 		copy->is_unpacked ? _("unpacked backup") : _("former data"),

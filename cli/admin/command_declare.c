@@ -257,10 +257,8 @@ declare_plan(const struct arguments *arguments,
 {
 	if (!arguments->single_gateway)
 		return true;
-	if (!decide_declaration_allowed(device, why)) {
-		why_prefix(why, "--single-gateway is refused");
-		return false;
-	}
+	if (!decide_declaration_allowed(device, why))
+		return why_fail_in(why, "--single-gateway is refused");
 	if (plan->nsteps > 0 || !device->is_single || !declare_is_everywhere())
 		add_step(plan);
 	return true;

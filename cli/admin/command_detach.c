@@ -357,8 +357,7 @@ observe(void *state, struct why *why)
 
 	if (job->node == NULL && !find_node(job, why))
 		return false;
-	job->has_corosync =
-	    read_cluster(job, moment_after(moment_now(), TOOL_MS), why);
+	job->has_corosync = read_cluster(job, moment_in(TOOL_MS), why);
 	if (job->has_pacemaker || why_code(why) != WHY_STOPPED)
 		return job->has_pacemaker;
 	pacemaker_find_stored_standby_nodes(job->detached);
@@ -393,8 +392,7 @@ run_pcs(const struct detach *job, const char *const argv[], struct why *why)
 	const int64_t ms = job->arguments->timeout_s * 1000 + TOOL_MS;
 	static struct run tool;
 
-	return tool_run_into(
-	    argv, moment_after(moment_now(), ms), &tool, NULL, 0, why);
+	return tool_run_into(argv, moment_in(ms), &tool, NULL, 0, why);
 }
 
 /* Repeats the start, because the node may still be booting. */

@@ -25,8 +25,7 @@ has_new_disk(const char *database, const char *node, struct last_run *ret_last)
 	char here[NODE_NAME_MAX];
 	enum no_data verdict;
 
-	if (!pacemaker_node_name(
-		here, moment_after(moment_now(), NAME_MS), NULL) ||
+	if (!pacemaker_node_name(here, moment_in(NAME_MS), NULL) ||
 	    strcmp(here, node) != 0)
 		return false;
 	verdict = no_data_probe(database, NULL, ret_last, NULL);

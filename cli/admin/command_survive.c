@@ -178,8 +178,7 @@ store_lost(const struct survive_plan *plan, struct why *why)
 
 	if (unfinished_store_payload(UNFINISHED_SURVIVE, names, why))
 		return true;
-	why_prefix(why, "nothing was done");
-	return false;
+	return why_fail_in(why, "nothing was done");
 }
 
 #define PING_MS 3000
@@ -232,8 +231,7 @@ answer_no_ping(const struct survive_plan *plan, struct why *why)
 
 			memcpy(argv[n], args, sizeof(args));
 			pings[n] = (struct run){ .argv = argv[n],
-				.deadline =
-				    moment_after(moment_now(), PING_MS) };
+				.deadline = moment_in(PING_MS) };
 			whose[n] = &plan->nodes[i];
 		}
 	(void)run_all(pings, n, NULL);
@@ -319,7 +317,7 @@ find_best(const struct status_database *database)
 static bool
 forget_lost(const struct survive_plan *plan, struct why *why)
 {
-	struct moment until = moment_after(moment_now(), FORGET_MS);
+	struct moment until = moment_in(FORGET_MS);
 	bool ok = true;
 
 	progress_begin_logged("waiting for Pacemaker to forget the lost nodes");

@@ -341,10 +341,8 @@ observe(void *context, struct why *why)
 	}
 	if (!read_present(change, why))
 		return false;
-	if (!examine_nodes(change, why)) {
-		why_prefix(why, "nothing was changed");
-		return false;
-	}
+	if (!examine_nodes(change, why))
+		return why_fail_in(why, "nothing was changed");
 	change->is_examined = true;
 	print_present(change);
 	print_omissions(change);
@@ -424,7 +422,7 @@ run_shown(const char *const argv[], struct why *why)
 	output_line(stdout, line);
 	(void)fflush(stdout);
 	tool = (struct run){ .argv = argv,
-		.deadline = moment_after(moment_now(), COMMAND_MS),
+		.deadline = moment_in(COMMAND_MS),
 		.ends_descendants = true };
 	progress_begin_logged("waiting for %s", argv[0]);
 	ok = run(&tool, why);

@@ -76,18 +76,6 @@ struct pause {
 	struct moment first_address_at;
 };
 
-static struct moment
-from_now(int64_t ms)
-{
-	return moment_after(moment_now(), ms);
-}
-
-static bool
-has_passed(struct moment deadline)
-{
-	return moment_left_ms(deadline, moment_now()) == 0;
-}
-
 bool
 pooler_request_is_valid(const struct pooler_request *request)
 {
@@ -109,7 +97,7 @@ send_resume(
     struct pooler_console *console, const char *command, struct why *why)
 {
 	pooler_console_send(console, command);
-	return pooler_console_await(console, from_now(REPLY_MS), why) ==
+	return pooler_console_await(console, moment_in(REPLY_MS), why) ==
 	       CONSOLE_DONE;
 }
 
@@ -126,10 +114,8 @@ check_console(const char *conninfo, struct why *why)
 
 	if (strchr(conninfo, '\n') != NULL)
 		return why_fail(why, "--pooler: it has more than one line");
-	if (!session_conninfo_is_fit(conninfo, why)) {
-		why_prefix(why, "--pooler");
-		return false;
-	}
+	if (!session_conninfo_is_fit(conninfo, why))
+		return why_fail_in(why, "--pooler");
 	if (!pooler_console_open(conninfo, &console, why))
 		return false;
 	ok = send_resume(&console, "RESUME pgbouncer", why);
@@ -215,11 +201,11 @@ announce_paused(struct pause *pause, struct why *why)
 	unsigned char buf[WIRE_HEADER + 4];
 	size_t n =
 	    MESSAGE_PUT(buf, sizeof(buf), NULL, PACKET_POOLERS, &pause->paused);
-	struct moment deadline = from_now(REPLY_MS);
+	struct moment deadline = moment_in(REPLY_MS);
 	unsigned before = pause->nmessages;
 	bool is_sent = false;
 
-	while (pause->group.is_open && !has_passed(deadline)) {
+	while (pause->group.is_open && !moment_has_passed(deadline)) {
 		is_sent =
 		    is_sent || group_send(&pause->group, buf, n) == GROUP_SENT;
 		receive_messages(pause, POLL_MS);
@@ -301,7 +287,7 @@ is_served(struct pause *pause)
 	if (n > 0 && !moment_is_set(pause->first_address_at))
 		pause->first_address_at = moment_now();
 	return (n >= 0 && n >= pause->naddresses) ||
-	       (n > 0 && has_passed(moment_after(
+	       (n > 0 && moment_has_passed(moment_after(
 			     pause->first_address_at, ADDRESSES_MS)));
 }
 
@@ -411,7 +397,7 @@ detach_guard(struct pause *pause, struct why *why)
 		run_guard(pause, ends[1]);
 	close(ends[1]);
 	if (!child_receive(&(struct child){ .pid = -1, .fd = ends[0] },
-		from_now(START_MS), why, sizeof(*why)))
+		moment_in(START_MS), why, sizeof(*why)))
 		why_set(why, "gaussha-pooler has not started");
 	close(ends[0]);
 	return why->text[0] == '\0';
@@ -434,7 +420,7 @@ serve_guard(const void *arguments, struct json *data, struct why *why)
 		return why_fail(why, "the request is invalid");
 	EACH_ELEMENT (name, request->poolers)
 		pause.poolers[pause.npoolers++] = name->conninfo;
-	client_await_checkpoint(pause.database, from_now(CHECKPOINT_MS));
+	client_await_checkpoint(pause.database, moment_in(CHECKPOINT_MS));
 	return detach_guard(&pause, why);
 }
 
@@ -494,7 +480,7 @@ poll_pauses(struct pause *pause, struct pooler_console consoles[],
 		if (!pooler_console_is_open(&consoles[i]))
 			continue;
 		switch (pooler_console_await(
-		    &consoles[i], from_now(POLL_MS), NULL)) {
+		    &consoles[i], moment_in(POLL_MS), NULL)) {
 		case CONSOLE_PENDING:
 			*ret_busy = name;
 			continue;
@@ -534,7 +520,7 @@ pause_all(struct pause *pause, struct pooler_console consoles[],
 		pause->paused = 0;
 		return false;
 	}
-	deadline = from_now((int64_t)wait_s * 1000);
+	deadline = moment_in((int64_t)wait_s * 1000);
 	for (unsigned i = 0; i < pause->npoolers; i++)
 		pooler_console_send(&consoles[i], "PAUSE");
 	do {
@@ -544,7 +530,7 @@ pause_all(struct pause *pause, struct pooler_console consoles[],
 		if ((pause->paused & pause->resumed) != 0)
 			return why_fail(why,
 			    "this command has stalled, so the nodes have resumed the pooler");
-	} while (busy != NULL && !has_passed(deadline));
+	} while (busy != NULL && !moment_has_passed(deadline));
 	return busy == NULL ||
 	       why_fail(why,
 		   "the pooler \"%s\" still has a transaction after %u s, or its pool_mode is session: try again, or allow more time with --wait",
@@ -594,8 +580,7 @@ pooler_pause(
 		return true;
 	}
 	(void)end_pause(&own_pause);
-	why_prefix(why, "there was no switchover");
-	return false;
+	return why_fail_in(why, "there was no switchover");
 }
 
 bool
@@ -606,7 +591,7 @@ pooler_resume(void)
 	progress_begin("waiting for a primary, to resume the pooler");
 	receive_messages(&own_pause, 0);
 	while ((own_pause.paused &= ~own_pause.resumed) != 0 &&
-	       !is_served(&own_pause) && !has_passed(deadline))
+	       !is_served(&own_pause) && !moment_has_passed(deadline))
 		receive_messages(&own_pause, POLL_MS / 4);
 	progress_end();
 	if (!end_pause(&own_pause))

@@ -254,8 +254,7 @@ log_in(const char *conninfo, struct why *why)
 	if (resolved == NULL)
 		why_set(why, "no memory for a connection");
 	else if (leave_root(&account, why))
-		return session_open_pooler(
-		    resolved, moment_after(moment_now(), LOGIN_MS), why);
+		return session_open_pooler(resolved, moment_in(LOGIN_MS), why);
 	return NULL;
 }
 
@@ -274,8 +273,7 @@ execute(struct session *session, const char *command, struct why *why)
 {
 	const char *reply = why->text; /* PgBouncer's own words */
 
-	if (session_execute(
-		session, moment_after(moment_now(), COMMAND_MS), command, why))
+	if (session_execute(session, moment_in(COMMAND_MS), command, why))
 		return CONSOLE_DONE;
 	if (session_sqlstate(session)[0] == '\0')
 		return CONSOLE_LOST;
@@ -312,8 +310,7 @@ pooler_console_open(
 		&ret_console->pid, why)) {
 		pooler_console_send(ret_console, conninfo);
 		if (pooler_console_await(ret_console,
-			moment_after(moment_now(), START_MS + LOGIN_MS),
-			why) == CONSOLE_DONE)
+			moment_in(START_MS + LOGIN_MS), why) == CONSOLE_DONE)
 			return true;
 	}
 	pooler_console_close(ret_console);
@@ -351,8 +348,7 @@ pooler_console_await(const struct pooler_console *console,
 
 	while ((result = worker_receive(ready.fd, &answer, sizeof(answer))) ==
 	       WORKER_NOTHING)
-		if (poll(&ready, 1,
-			(int)moment_left_ms(deadline, moment_now())) == 0) {
+		if (poll(&ready, 1, (int)moment_until_ms(deadline)) == 0) {
 			why_set(why, "it does not answer");
 			return CONSOLE_PENDING;
 		}

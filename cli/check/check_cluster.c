@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/check/check_cluster.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -38,8 +37,7 @@ check_observe_cluster_by(
 void
 check_observe_cluster(struct check_cluster *ret_cluster)
 {
-	check_observe_cluster_by(
-	    moment_after(moment_now(), TOOL_MS), ret_cluster);
+	check_observe_cluster_by(moment_in(TOOL_MS), ret_cluster);
 }
 
 #define ATTRIBUTE_MS 3000
@@ -61,8 +59,8 @@ has_at_least(const char *attribute, long long least)
 	static struct node_attribute found[NODES_MAX];
 	unsigned nfound = 0;
 
-	if (!pacemaker_get_everywhere(attribute, found, &nfound,
-		moment_after(moment_now(), ATTRIBUTE_MS)))
+	if (!pacemaker_get_everywhere(
+		attribute, found, &nfound, moment_in(ATTRIBUTE_MS)))
 		return false;
 	for (unsigned i = 0; i < nfound; i++)
 		if (strcmp(found[i].value, "INFINITY") == 0 ||
@@ -101,8 +99,8 @@ check_observe_vips(struct check_cluster *cluster)
 		const struct cib_vip *vip = &cluster->cib.vips[i];
 		const char *node = plan_host_find_node(&local, vip->ip);
 
-		snprintf(cluster->vip_owners[i], sizeof(cluster->vip_owners[i]),
-		    "%.63s", node == NULL ? "" : node);
+		TEXT_FORMAT(
+		    cluster->vip_owners[i], "%.63s", node == NULL ? "" : node);
 		cluster->vip_has_failed[i] = has_failed(vip->name);
 	}
 }

@@ -92,8 +92,7 @@ find_mistaken(struct check_corosync *corosync)
 	const struct settings *settings = &corosync->settings;
 	static struct known_nodes known;
 
-	if (!pacemaker_known_nodes(
-		&known, moment_after(moment_now(), TOOL_MS), NULL))
+	if (!pacemaker_known_nodes(&known, moment_in(TOOL_MS), NULL))
 		return;
 	for (unsigned i = 0; i < corosync->nnodes; i++) {
 		const char *name = settings_of_node(settings, i, "name");
@@ -138,8 +137,8 @@ fill_gateway(struct check_corosync *corosync)
 		if (!text_starts(setting->name, GATEWAY) ||
 		    config.nrows == CONFIG_ROWS_MAX)
 			continue;
-		snprintf(row->name, sizeof(row->name), "%.63s",
-		    setting->name + strlen(GATEWAY));
+		TEXT_FORMAT(
+		    row->name, "%.63s", setting->name + strlen(GATEWAY));
 		TEXT_COPY(row->value, setting->value);
 		config.nrows++;
 	}
@@ -196,10 +195,10 @@ static bool
 read_attribute(const char *node, const char *attribute,
     char ret_value[ATTRIBUTE_MAX], struct check_gateway *gateway)
 {
-	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
+	struct moment deadline = moment_in(ANSWER_MS);
 	bool ok = pacemaker_get_attribute(node, attribute, ret_value, deadline);
 
-	gateway->is_late |= !ok && moment_left_ms(deadline, moment_now()) == 0;
+	gateway->is_late |= !ok && moment_has_passed(deadline);
 	return ok;
 }
 
@@ -210,21 +209,19 @@ read_attribute(const char *node, const char *attribute,
 void
 check_observe_gateway(struct check_gateway *ret_gateway)
 {
-	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
+	struct moment deadline = moment_in(ANSWER_MS);
 	char node[NODE_NAME_MAX], value[ATTRIBUTE_MAX];
 
 	memset(ret_gateway, 0, sizeof(*ret_gateway));
 	if (!pacemaker_node_name(node, deadline, NULL)) {
-		ret_gateway->is_late =
-		    moment_left_ms(deadline, moment_now()) == 0;
+		ret_gateway->is_late = moment_has_passed(deadline);
 		return;
 	}
 	ret_gateway->is_published =
 	    read_attribute(node, ATTRIBUTE_NAME_GATEWAY, value, ret_gateway) &&
 	    sscanf(value, "%u", &ret_gateway->nanswering) == 1;
 	if (read_attribute(node, ATTRIBUTE_NAME_RELAY, value, ret_gateway))
-		snprintf(ret_gateway->relay, sizeof(ret_gateway->relay),
-		    "%.23s", value);
+		TEXT_FORMAT(ret_gateway->relay, "%.23s", value);
 }
 
 bool

@@ -75,7 +75,7 @@ observe_server(const struct instance *instance, struct check_database *database)
 	    " where split_part(own, '=', 1) = 'synchronous_commit'"
 	    " and (setrole != 0 or setdatabase != 0)"
 	    " order by 1";
-	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
+	struct moment deadline = moment_in(ANSWER_MS);
 	enum session_failure failure;
 	struct why why;
 	struct session *session =
@@ -103,8 +103,7 @@ run_for_version(const struct instance *instance, const char *program,
 	char *details;
 	bool runs;
 
-	owner_run_prepare(
-	    instance, argv, moment_after(moment_now(), GS_CTL_MS), path, tool);
+	owner_run_prepare(instance, argv, moment_in(GS_CTL_MS), path, tool);
 	runs = run(tool, why);
 	tool->output[strcspn(tool->output, "\n")] = '\0';
 	details = strstr(tool->output, " compiled at ");
@@ -130,8 +129,8 @@ try_gs_ctl(const struct instance *instance, struct check_database *database)
 	database->gs_ctl_is_late = tool.timed_out;
 	has_release = strstr(tool.output, ") 9.2.") == NULL ||
 		      run_for_version(instance, "gaussdb", &tool, &why);
-	snprintf(database->gs_ctl_version, sizeof(database->gs_ctl_version),
-	    "%.95s", has_release ? tool.output : "gs_ctl");
+	TEXT_FORMAT(database->gs_ctl_version, "%.95s",
+	    has_release ? tool.output : "gs_ctl");
 	database->release = fitness_parse_release(database->gs_ctl_version);
 	/* A Lite server calls itself openGauss-lite if it was built with CMake,
 	 * but openGauss if it was built with configure. */
@@ -217,8 +216,7 @@ read_peers(const struct instance *instance,
 	for (unsigned i = 0; i < database->nhosts; i++) {
 		const char *host = i < n ? peers[i].host : peers[0].local_host;
 
-		snprintf(database->peers[i].host,
-		    sizeof(database->peers[i].host), "%.63s", host);
+		TEXT_FORMAT(database->peers[i].host, "%.63s", host);
 		database->peers[i].is_trusted =
 		    hba_trusts(hba, instance->owner, host);
 		database->peers[i].obstacle =

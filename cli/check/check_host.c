@@ -96,7 +96,7 @@ host_observe_boot_units(enum known ret_enabled[UNITS_COUNT])
 
 	for (unsigned i = 0; i < UNITS_COUNT; i++)
 		tools[i] = (struct run){ .argv = queries[i],
-			.deadline = moment_after(moment_now(), TOOL_MS) };
+			.deadline = moment_in(TOOL_MS) };
 	(void)run_all(tools, UNITS_COUNT, NULL);
 	for (unsigned i = 0; i < UNITS_COUNT; i++)
 		ret_enabled[i] = read_state(tools[i].output);
@@ -205,8 +205,7 @@ host_observe_versions(
 	for (unsigned i = 0; i < PROGRAMS_COUNT; i++)
 		if (i != PROGRAM_PCS || !is_noted)
 			tools[n++] = (struct run){ .argv = programs[i].argv,
-				.deadline =
-				    moment_after(moment_now(), timeout_ms) };
+				.deadline = moment_in(timeout_ms) };
 	(void)run_all(tools, n, NULL);
 	for (unsigned i = PROGRAMS_COUNT; i-- > 0;)
 		if (i != PROGRAM_PCS || !is_noted)

@@ -14,6 +14,7 @@
 #include "gauss/programs/server_sockets.h"
 #include "gauss/settings/requirements.h"
 #include "lib/account.h"
+#include "lib/text.h"
 
 /* Returns true if unix_socket_permissions and the socket's directory let other
  * users connect, which needs write permission.  The default mode is 0700. */
@@ -98,22 +99,20 @@ find_loose_program(
 	char path[PATH_MAX + 16] = "", real[PATH_MAX];
 
 	for (size_t i = 0; i < G_N_ELEMENTS(parts) && path[0] == '\0'; i++) {
-		snprintf(
-		    path, sizeof(path), "%s/%s", instance->gausshome, parts[i]);
+		TEXT_FORMAT(path, "%s/%s", instance->gausshome, parts[i]);
 		if (realpath(path, real) == NULL)
 			real[0] = '\0';
 		cut_to_loose(path, instance->uid);
 		if (path[0] == '\0')
 			cut_to_loose(strcpy(path, real), instance->uid);
 	}
-	snprintf(
-	    files->loose_program, sizeof(files->loose_program), "%.255s", path);
+	TEXT_FORMAT(files->loose_program, "%.255s", path);
 }
 
 static void
 find_defects(const struct instance *instance, struct check_server_files *files)
 {
-	struct moment deadline = moment_after(moment_now(), EXAMINE_MS);
+	struct moment deadline = moment_in(EXAMINE_MS);
 	struct requirements found;
 	struct defect trial;
 	int percent;
@@ -138,8 +137,7 @@ check_observe_server_files(
 
 	ret_files->lost_socket[0] = '\0';
 	if (server_sockets_are_lost(instance, &sockets))
-		snprintf(ret_files->lost_socket, sizeof(ret_files->lost_socket),
-		    "%.255s", sockets.path);
+		TEXT_FORMAT(ret_files->lost_socket, "%.255s", sockets.path);
 	ret_files->has_single_log = !gs_ctl_stderr_is_collected(instance);
 	(void)server_settings_read(instance, &settings);
 	ret_files->has_wide_socket = settings.has_wide_socket;

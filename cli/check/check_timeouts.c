@@ -171,8 +171,7 @@ check_observe_timeouts(
 	for (unsigned i = 0; i < cib->ndatabases; i++)
 		if (!cib->databases[i].is_lite)
 			add_database(&cib->databases[i], ret_timeouts);
-	return cib_query("configuration", moment_after(moment_now(), TOOL_MS),
-		   &answer, why) &&
+	return cib_query("configuration", moment_in(TOOL_MS), &answer, why) &&
 	       check_parse_timeouts(
 		   answer.text, answer.size, ret_timeouts, why);
 }

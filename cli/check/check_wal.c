@@ -40,8 +40,8 @@ observe_archive(const struct instance *instance, const char *directory,
 	    !backup_storage_responds(
 		instance, directory, RESPONSE_MS, &database->archive_silence))
 		return;
-	(void)owner_call(instance, find_gap, directory,
-	    moment_after(moment_now(), ARCHIVE_MS), gap, sizeof(*gap));
+	(void)owner_call(instance, find_gap, directory, moment_in(ARCHIVE_MS),
+	    gap, sizeof(*gap));
 	gap->first[sizeof(gap->first) - 1] = '\0';
 	gap->next[sizeof(gap->next) - 1] = '\0';
 }
@@ -75,8 +75,7 @@ observe_storage(const struct instance *instance,
 	if (database->archive_silence.text[0] != '\0')
 		return;
 	(void)owner_call(instance, find_problems, archive,
-	    moment_after(moment_now(), ARCHIVE_MS), problems,
-	    sizeof(*problems));
+	    moment_in(ARCHIVE_MS), problems, sizeof(*problems));
 	problems->foreign.text[WHY_MAX - 1] = '\0';
 	problems->exposed.text[WHY_MAX - 1] = '\0';
 }

@@ -70,8 +70,7 @@ observe(void *state, struct why *why)
 
 	if (cib_query_properties(&accept->cib, why))
 		return true;
-	why_prefix(why, "Pacemaker's configuration cannot be read");
-	return false;
+	return why_fail_in(why, "Pacemaker's configuration cannot be read");
 }
 
 /* Validates all ids before it stores any, so that one wrong id changes

@@ -396,8 +396,7 @@ query_section(const char *section, struct cib *cib, struct why *why)
 {
 	struct cib_answer answer;
 
-	return cib_query(section, moment_after(moment_now(), TOOL_MS), &answer,
-		   why) &&
+	return cib_query(section, moment_in(TOOL_MS), &answer, why) &&
 	       cib_add(answer.text, answer.size, cib, why);
 }
 

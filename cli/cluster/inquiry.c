@@ -49,7 +49,7 @@ inquiry_excerpt(char *text, const char *database)
 	if (list == NULL)
 		return false;
 	list += strlen(LIST);
-	snprintf(wanted, sizeof(wanted), "{\"name\":\"%s\",", database);
+	TEXT_FORMAT(wanted, "{\"name\":\"%s\",", database);
 	for (element = list; *element == '{'; element = end + (*end == ',')) {
 		end = find_end(element);
 		if (strncmp(element, wanted, strlen(wanted)) != 0)
@@ -154,8 +154,7 @@ host_of_caller(void)
 		return g_strndup(connection, strcspn(connection, " "));
 	if (terminal == NULL || !text_starts(terminal, "/dev/"))
 		return g_strdup("");
-	(void)snprintf(wanted.ut_line, sizeof(wanted.ut_line), "%.31s",
-	    terminal + strlen("/dev/"));
+	(void)TEXT_FORMAT(wanted.ut_line, "%.31s", terminal + strlen("/dev/"));
 	setutxent();
 	found = getutxline(&wanted);
 	host = g_strndup(

@@ -32,8 +32,8 @@ pacemaker_read_status(struct why *why)
 	static char text[STATUS_MAX];
 	static struct run tool;
 
-	return tool_run_into(argv, moment_after(moment_now(), TOOL_MS), &tool,
-		   text, sizeof(text), why)
+	return tool_run_into(
+		   argv, moment_in(TOOL_MS), &tool, text, sizeof(text), why)
 		   ? text
 		   : NULL;
 }
@@ -89,8 +89,7 @@ pacemaker_await_idle(int64_t timeout_ms, struct why *why)
 	bool ok;
 
 	progress_begin_logged("waiting for Pacemaker to become idle");
-	ok = tool_run_into(
-	    argv, moment_after(moment_now(), timeout_ms), &tool, NULL, 0, why);
+	ok = tool_run_into(argv, moment_in(timeout_ms), &tool, NULL, 0, why);
 	progress_end();
 	return ok;
 }
@@ -137,8 +136,7 @@ pacemaker_find_exit_reason(
 {
 	struct cib_answer answer;
 
-	return cib_query("status", moment_after(moment_now(), QUERY_MS),
-		   &answer, NULL) &&
+	return cib_query("status", moment_in(QUERY_MS), &answer, NULL) &&
 	       pacemaker_parse_exit_reason(
 		   answer.text, answer.size, resource, node, ret_reason);
 }

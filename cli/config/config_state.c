@@ -349,8 +349,7 @@ config_state_observe(
 		    "%s is unreadable or invalid: run gaussha check",
 		    COROSYNC_FILE);
 	memset(&cib, 0, sizeof(cib));
-	if (!cib_query("crm_config", moment_after(moment_now(), TOOL_MS),
-		&answer, why) ||
+	if (!cib_query("crm_config", moment_in(TOOL_MS), &answer, why) ||
 	    !cib_add(answer.text, answer.size, &cib, why) ||
 	    !cib_query_resources(&cib, why) ||
 	    !cib_query_constraints(&cib, why))

@@ -68,8 +68,7 @@ nodes_apply_forget(const char *node, struct why *why)
 	bool is_done;
 
 	progress_begin_logged("waiting for Pacemaker to forget %s", node);
-	is_done = pacemaker_forget_node(
-	    node, moment_after(moment_now(), FORGET_MS), why);
+	is_done = pacemaker_forget_node(node, moment_in(FORGET_MS), why);
 	progress_end();
 	return is_done;
 }

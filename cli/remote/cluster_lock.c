@@ -244,7 +244,7 @@ bool
 cluster_lock_take(
     const char *command, enum cluster_lock_scope scope, struct why *why)
 {
-	const struct moment until = moment_after(moment_now(), TIE_MS);
+	const struct moment until = moment_in(TIE_MS);
 	enum lock_state state;
 	struct why rival;
 
@@ -256,8 +256,7 @@ cluster_lock_take(
 			   why, "cannot lock %s: %s", PATH, strerror(errno));
 	progress_begin("checking that no other command changes the cluster");
 	while ((state = try_once(command, scope, &rival)) == IS_WANTED &&
-	       scope != LOCK_EMERGENCY &&
-	       moment_left_ms(until, moment_now()) > 0)
+	       scope != LOCK_EMERGENCY && !moment_has_passed(until))
 		(void)poll(NULL, 0, g_random_int_range(0, PAUSE_MS));
 	progress_end();
 	if (state == IS_FREE) {

@@ -220,8 +220,7 @@ envelope_parse_reply(const char *output, const struct json_table *table,
 	line = g_strndup(last, strcspn(last, "\n"));
 	if (parse_envelope(line, "data", table, envelope, why))
 		return true;
-	why_prefix(why, "its reply is invalid");
-	return false;
+	return why_fail_in(why, "its reply is invalid");
 }
 
 void

@@ -124,7 +124,7 @@ send_call(struct remote_node *node)
 	state = keeper_call_remote(call, &node->why);
 	if (state != REMOTE_RUNNING)
 		return state;
-	deadline = moment_after(moment_now(), REMOTE_COMMAND_JOIN_MS);
+	deadline = moment_in(REMOTE_COMMAND_JOIN_MS);
 	if (!part_transfer_await_peer(&node->transfer, deadline))
 		why_set(&node->why, "its keeper (gausshad) does not answer");
 	else if (part_transfer_send_input(
@@ -192,8 +192,7 @@ remote_send(struct remote_node *node, const struct envelope_command *command,
 		why_set(&node->why, "the request is too long, or is not UTF-8");
 	else
 		node->state = node->is_self ? REMOTE_RUNNING : send_call(node);
-	node->deadline = moment_after(
-	    moment_now(), remote_command_timeout_ms(node->command));
+	node->deadline = moment_in(remote_command_timeout_ms(node->command));
 }
 
 bool

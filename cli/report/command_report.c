@@ -80,8 +80,7 @@ pack(const char *stage, const char *name, int directory, const char *path,
 		NULL };
 	g_autoptr(GMappedFile) archive = NULL;
 
-	if (!tool_run_into(
-		argv, moment_after(moment_now(), PACK_MS), &tool, NULL, 0, why))
+	if (!tool_run_into(argv, moment_in(PACK_MS), &tool, NULL, 0, why))
 		return false;
 	archive = g_mapped_file_new(packed, false, NULL);
 	return (archive != NULL &&
@@ -132,7 +131,7 @@ run_tar(const char *const argv[], int fd, struct why *why)
 		.input_fd = fd,
 		.buffer = output,
 		.buffer_size = sizeof(output),
-		.deadline = moment_after(moment_now(), TOOL_MS) };
+		.deadline = moment_in(TOOL_MS) };
 	if (!run(&tool, why))
 		return NULL;
 	if (strlen(output) + 1 < sizeof(output))

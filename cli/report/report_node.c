@@ -81,8 +81,7 @@ report_is_interrupted(void)
 static bool
 is_over(const struct report_part *part)
 {
-	return is_interrupted != 0 ||
-	       moment_left_ms(part->deadline, moment_now()) == 0;
+	return is_interrupted != 0 || moment_has_passed(part->deadline);
 }
 
 /* Appends the text, without its secrets, to the file of this name. */
@@ -489,9 +488,8 @@ add_database(struct report_part *part, const struct cib_database *database)
 		note(part, "%s: %s", name, strerror(errno));
 		return;
 	}
-	while (!child_wait(&child, moment_after(moment_now(), POLL_MS)))
-		if (is_interrupted ||
-		    moment_left_ms(deadline, moment_now()) == 0) {
+	while (!child_wait(&child, moment_in(POLL_MS)))
+		if (is_interrupted || moment_has_passed(deadline)) {
 			child_end(&child);
 			note(part, "%s: its files were not read in time", name);
 			return;
@@ -682,7 +680,7 @@ report_node_collect(const char *directory, struct time_span span,
 	if (part == MAP_FAILED)
 		return why_fail(why, "out of memory");
 	part->span = span;
-	part->deadline = moment_after(moment_now(), PART_TRANSFER_COLLECT_MS);
+	part->deadline = moment_in(PART_TRANSFER_COLLECT_MS);
 	part->directory =
 	    mkdir(directory, 0700) == 0 ? file_open_dir(directory) : -1;
 	error = errno;

@@ -120,12 +120,11 @@ adopt_server_choose(
 		TEXT_APPEND(list, _("%s%s of %s"), i == 0 ? "" : ", ",
 		    servers[i].datadir, servers[i].owner);
 	why_set(why, "%.400s", list);
-	why_prefix(why,
+	return why_fail_in(why,
 	    datadir[0] == '\0'
 		? _("type the data directory of the database; these are in use")
 		: _("no server runs in %s, but in"),
 	    datadir);
-	return false;
 }
 
 /*
@@ -203,7 +202,7 @@ adopt_observe_has_keeper(const char *cpgtool, const char *address)
 static void
 query_server(struct adopt_facts *facts)
 {
-	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
+	struct moment deadline = moment_in(ANSWER_MS);
 	struct sender senders[SENDERS_MAX];
 	enum session_failure failure;
 	unsigned nsenders = 0;
@@ -298,7 +297,7 @@ examine_vip(const char *vip, struct why *ret_error)
 
 	agent = (struct run){ .argv = TEXT_LIST(VIP_PROGRAM, "validate-all"),
 		.env = env,
-		.deadline = moment_after(moment_now(), AGENT_MS) };
+		.deadline = moment_in(AGENT_MS) };
 	if (!run(&agent, NULL))
 		message = host_match("ocf-exit-reason:(.*)", agent.output);
 	why_set(ret_error, "%s", message != NULL ? message : "");
@@ -504,7 +503,7 @@ static bool
 serve_sessions(const void *arguments, struct json *data, struct why *why)
 {
 	const struct sessions_request *request = arguments;
-	struct moment deadline = moment_after(moment_now(), SEARCH_MS);
+	struct moment deadline = moment_in(SEARCH_MS);
 	static struct client_search search;
 	static struct instance instance;
 	enum session_failure failure;

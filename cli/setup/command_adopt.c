@@ -550,12 +550,10 @@ act_takeover(void *state, const struct driver_step *step, struct why *why)
 	if (step->action == PLAN_RUN_STEP)
 		return plan_apply_step(plan, step->target - 1, why);
 	if (!driver_await(_("waiting for the primary to acknowledge commits"),
-		poll_takeover, plan->database, why)) {
-		why_prefix(why,
+		poll_takeover, plan->database, why))
+		return why_fail_in(why,
 		    "the cluster manages the database, but writes still wait; \"pcs resource restart %s-clone\" tries again, \"gaussha adopt --undo\" ends the cluster's management",
 		    plan->database);
-		return false;
-	}
 	await_permanent_score(plan->database);
 	plan_warn_cluster_watchdogs(plan->database, stdout);
 	language_print(stdout,

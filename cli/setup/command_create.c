@@ -233,11 +233,9 @@ conclude(const struct creation *it, struct why *why)
 	bool is_ready = await_database(database, PLAN_AWAIT_TAKEOVER, why);
 
 	plan_warn_cluster_watchdogs(database, stdout);
-	if (!is_ready) {
-		why_prefix(why,
+	if (!is_ready)
+		return why_fail_in(why,
 		    "the database serves, but a standby could not take over yet; \"gaussha status\" shows when it can");
-		return false;
-	}
 	output_line(stdout, "The database serves, and a standby can take over. "
 			    "\"gaussha check\" says whether all is well.");
 	create_print_url(&it->facts, stdout);

@@ -100,8 +100,7 @@ plan_of_file(struct import *it, struct why *why)
 		if (import_plan_make(conf, &it->local, &it->plan, why))
 			return true;
 	}
-	why_prefix(why, "%s", path);
-	return false;
+	return why_fail_in(why, "%s", path);
 }
 
 static void

@@ -108,10 +108,8 @@ observe(void *state, struct why *why)
 	const struct arguments *arguments = it->arguments;
 
 	prepare_observe(arguments->port, &it->facts);
-	if (!may_begin(it, why)) {
-		why_prefix(why, "nothing was done");
-		return false;
-	}
+	if (!may_begin(it, why))
+		return why_fail_in(why, "nothing was done");
 	it->options = (struct prepare_options){ .path = arguments->archive,
 		.archive = &it->archive,
 		.port = arguments->port,

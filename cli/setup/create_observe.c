@@ -258,8 +258,7 @@ observe_pcsd_ports(struct create_facts *facts)
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		probes[i] = (struct tcp_probe){ facts->nodes[i].addresses[0],
 			PCSD_PORT, false };
-	tcp_probe_run(
-	    probes, facts->nnodes, true, moment_after(moment_now(), PCSD_MS));
+	tcp_probe_run(probes, facts->nnodes, true, moment_in(PCSD_MS));
 	for (unsigned i = 0; i < facts->nnodes; i++)
 		facts->lacks_pcsd[i] =
 		    facts->nodes[i].naddresses > 0 && !probes[i].answers;
@@ -340,7 +339,7 @@ observe_remote_ports(struct create_facts *facts)
 			    (struct tcp_probe){ facts->nodes[i].addresses[0],
 				    facts->adopt.instance.port + k, false };
 		}
-	tcp_probe_run(probes, n, false, moment_after(moment_now(), PORTS_MS));
+	tcp_probe_run(probes, n, false, moment_in(PORTS_MS));
 	while (n-- > 0)
 		if (probes[n].answers)
 			facts->busy_remote_ports[nodes[n]] = probes[n].port;
@@ -360,7 +359,7 @@ choose_datadir(const char *name, struct create_facts *facts)
 
 	if (existing != NULL && existing->datadir[0] != '\0')
 		return existing->datadir;
-	snprintf(usual, sizeof(usual), USUAL_DIRECTORY "/%.63s",
+	TEXT_FORMAT(usual, USUAL_DIRECTORY "/%.63s",
 	    name[0] != '\0' ? name : RESOURCES_DATABASE);
 	host_find_usual_owner(usual, owner);
 	n = adopt_server_find("", servers);
@@ -450,8 +449,7 @@ observe_data(const struct arguments *arguments, struct create_facts *facts)
 		datadir = server.datadir;
 	plan_host_observe(datadir, &local);
 	if (runs && server.gausshome[0] != '\0')
-		snprintf(local.gausshome, sizeof(local.gausshome), "%.255s",
-		    server.gausshome);
+		TEXT_FORMAT(local.gausshome, "%.255s", server.gausshome);
 	TEXT_COPY(instance->datadir, datadir);
 	strcpy(instance->gausshome, local.gausshome);
 	instance->port = arguments->port;

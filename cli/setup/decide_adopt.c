@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/setup/decide_adopt.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "cli/check/check_host.h"
@@ -223,7 +222,7 @@ plan_cluster(const struct adopt_facts *facts, struct plan *plan)
 
 	for (unsigned i = 0; i < facts->nnodes; i++) {
 		nodes[i].naddresses = 1;
-		snprintf(nodes[i].name, sizeof(nodes[i].name), "n%u", i + 1);
+		TEXT_FORMAT(nodes[i].name, "n%u", i + 1);
 		TEXT_COPY(nodes[i].addresses[0], facts->nodes[i].address);
 	}
 	cluster_steps_authorise(nodes, facts->nnodes, plan);

@@ -672,8 +672,7 @@ plan_settings(
 	plan_step_add(plan, "--datadir %s", facts->adopt.instance.datadir);
 	begin_gs_guc(facts, plan, _("Its settings"));
 	plan_step_add(plan, "-c port=%u", facts->adopt.instance.port);
-	snprintf(addresses, sizeof(addresses), "localhost,%s",
-	    facts->nodes[0].addresses[0]);
+	TEXT_FORMAT(addresses, "localhost,%s", facts->nodes[0].addresses[0]);
 	add_vips(facts, addresses);
 	plan_step_add(plan, "-c listen_addresses='%s'", addresses);
 	plan_step_add(plan, "-c unix_socket_directory='/tmp'");

@@ -24,8 +24,7 @@ node_list_parse(const char *operand, struct cluster_node *ret_node)
 	char address[NODE_CONF_NAME_MAX];
 
 	memset(ret_node, 0, sizeof(*ret_node));
-	snprintf(
-	    ret_node->name, sizeof(ret_node->name), "%.*s", (int)n, operand);
+	TEXT_FORMAT(ret_node->name, "%.*s", (int)n, operand);
 	while (ret_node->naddresses < CLUSTER_LINKS_MAX &&
 	       items_next(&list, address)) {
 		if (!items_is_ip(address))

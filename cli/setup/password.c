@@ -177,10 +177,8 @@ password_read_file(
 	if (end != NULL && (unsigned char)bytes[0] < 0xfe &&
 	    memchr(bytes, '\0', (size_t)(end - bytes)) == NULL)
 		n = end - bytes;
-	if (!plain_text_of(bytes, (size_t)n, text, sizeof(text), why)) {
-		why_prefix(why, "%s", file);
-		return false;
-	}
+	if (!plain_text_of(bytes, (size_t)n, text, sizeof(text), why))
+		return why_fail_in(why, "%s", file);
 	snprintf(
 	    ret_password, PASSWORD_MAX, "%.*s", (int)strcspn(text, "\n"), text);
 	return ret_password[0] != '\0' ||

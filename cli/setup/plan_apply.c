@@ -186,8 +186,7 @@ begin_step(const struct plan *plan, const struct plan_step *step,
 	it->tool = (struct run){ .argv = it->argv,
 		.input_fd =
 		    step->takes_password ? plan->password_fd : step->input_fd,
-		.deadline = moment_after(
-		    moment_now(), step->is_long ? LONG_MS : STEP_MS),
+		.deadline = moment_in(step->is_long ? LONG_MS : STEP_MS),
 		.keeps_end = step->is_long,
 		.on_line = step->is_long ? show_line : NULL,
 		.ends_descendants = true };

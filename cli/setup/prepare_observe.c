@@ -145,8 +145,7 @@ observe_firewall(unsigned port, struct prepare_facts *facts)
 		return;
 	if (!tool_run_into(
 		TEXT_LIST("firewall-cmd", "--permanent", "--list-all-zones"),
-		moment_after(moment_now(), TOOL_MS), &tool, zones,
-		sizeof(zones), &why)) {
+		moment_in(TOOL_MS), &tool, zones, sizeof(zones), &why)) {
 		facts->firewall_error = why;
 		return;
 	}

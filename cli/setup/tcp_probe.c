@@ -41,8 +41,7 @@ connects(int fd, struct moment deadline)
 {
 	struct pollfd wanted = { .fd = fd, .events = POLLOUT };
 	bool is_connected =
-	    poll(&wanted, 1, (int)moment_left_ms(deadline, moment_now())) ==
-		1 &&
+	    poll(&wanted, 1, (int)moment_until_ms(deadline)) == 1 &&
 	    wanted.revents == POLLOUT;
 
 	close(fd);

@@ -90,7 +90,7 @@ show_json(const char *database, struct why *why)
 		puts(copy);
 		return true;
 	}
-	detach_print_status(copy, moment_after(moment_now(), PACEMAKER_MS));
+	detach_print_status(copy, moment_in(PACEMAKER_MS));
 	if (has_left_cluster(&status))
 		output_line(stderr, "gaussha: " NO_CLUSTER);
 	keeper_status_free(&status);
@@ -105,12 +105,11 @@ read_cib(void)
 	static struct check_cluster cached, fresh;
 	static struct moment until;
 
-	if (moment_left_ms(until, moment_now()) == 0) {
-		check_observe_cluster_by(
-		    moment_after(moment_now(), PACEMAKER_MS), &fresh);
+	if (moment_has_passed(until)) {
+		check_observe_cluster_by(moment_in(PACEMAKER_MS), &fresh);
 		if (fresh.is_there)
 			cached = fresh;
-		until = moment_after(moment_now(), CIB_MS);
+		until = moment_in(CIB_MS);
 	}
 	return cached.is_there ? &cached.cib : NULL;
 }
@@ -142,8 +141,7 @@ show(const struct arguments *arguments, struct keeper_status *before,
 
 	cluster.in_standby[0] = '\0';
 	if (ok && has_stopped_database(&status))
-		check_observe_cluster_by(
-		    moment_after(moment_now(), PACEMAKER_MS), &cluster);
+		check_observe_cluster_by(moment_in(PACEMAKER_MS), &cluster);
 	/*
 	 * Clear the screen only now, so that it does not stay empty while the
 	 * keeper is slow to answer.

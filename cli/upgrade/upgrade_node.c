@@ -217,7 +217,7 @@ run_script(const struct instance *instance, const char *script,
 		.directory = instance->gausshome,
 		.uid = instance->uid == geteuid() ? 0 : instance->uid,
 		.gid = instance->gid,
-		.deadline = moment_after(moment_now(), SCRIPT_MS),
+		.deadline = moment_in(SCRIPT_MS),
 		.input_fd = input->fd };
 
 	if (input->fd != 0)
@@ -364,8 +364,7 @@ prepare_programs(
 		return false;
 	other = *instance;
 	g_strlcpy(other.gausshome, home, sizeof(other.gausshome));
-	(void)conf_trial_run(
-	    &other, moment_after(moment_now(), TRIAL_MS), &defect);
+	(void)conf_trial_run(&other, moment_in(TRIAL_MS), &defect);
 	return defect.kind == DEFECT_NONE ||
 	       why_fail(why,
 		   "the %s release would not start: %s: change or remove that setting on all nodes",
@@ -422,7 +421,7 @@ void
 upgrade_node_observe(
     const struct instance *instance, struct upgrade_report *ret_report)
 {
-	struct moment deadline = moment_after(moment_now(), ANSWER_MS);
+	struct moment deadline = moment_in(ANSWER_MS);
 	SCOPED_SESSION *session = NULL;
 	struct why why;
 
@@ -487,7 +486,7 @@ static bool
 set_mode(const struct instance *instance, struct upgrade_state state,
     struct why *why)
 {
-	struct moment deadline = moment_after(moment_now(), RELOAD_MS);
+	struct moment deadline = moment_in(RELOAD_MS);
 	const char *mode = upgrade_state_mode(state);
 	struct upgrade_report report;
 

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <libgen.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -391,8 +390,7 @@ fill_directory(const char *resource, const struct instance *owner,
 	    last_run_file(resource, "postgresql.conf", conf, sizeof(conf));
 	ssize_t nhba = last_run_file(resource, "pg_hba.conf", hba, sizeof(hba));
 	char version[sizeof(last->version) + 1];
-	int n = snprintf(version, sizeof(version), "%s\n", last->version),
-	    error;
+	int n = TEXT_FORMAT(version, "%s\n", last->version), error;
 
 	AS_OWNER_OR(owner, return -errno);
 	error = small_file_write(

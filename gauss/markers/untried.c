@@ -269,8 +269,7 @@ untried_exists(const char *resource)
 int
 untried_open(const char *resource, struct untried *ret_list)
 {
-	int lock = run_file_lock(
-	    resource, "untried-lock", moment_after(moment_now(), LOCK_MS));
+	int lock = run_file_lock(resource, "untried-lock", moment_in(LOCK_MS));
 	static char bytes[UNTRIED_BYTES_MAX];
 	char name[FILES_NAME_MAX];
 	ssize_t n = small_file_read(OWN_DIRECTORY_STATE,

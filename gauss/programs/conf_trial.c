@@ -96,7 +96,7 @@ match_line(const struct conf_entry *entry, void *context)
 
 	if (search->has_value || strcasecmp(entry->name, search->name) != 0)
 		return;
-	snprintf(quoted, sizeof(quoted), "\"%s\"", entry->value);
+	TEXT_FORMAT(quoted, "\"%s\"", entry->value);
 	search->has_value = strstr(search->message, quoted) != NULL;
 	why_set(&search->found, "line %u of %s: %s", entry->number, entry->file,
 	    search->message);
@@ -138,8 +138,7 @@ conf_trial_run_file(const struct instance *instance, const char *name,
 		"--log_line_prefix=", NULL };
 
 	*ret_defect = (struct defect){ DEFECT_NONE, "" };
-	snprintf(
-	    file, sizeof(file), "--config_file=%s/%s", instance->datadir, name);
+	TEXT_FORMAT(file, "--config_file=%s/%s", instance->datadir, name);
 	owner_run_prepare(instance, argv, deadline, program, &trial);
 	(void)run(&trial, NULL);
 	return !trial.timed_out && conf_trial_parse(trial.output, ret_defect);

@@ -107,7 +107,7 @@ gs_ctl_summarize(const char *output, char *ret_message, size_t size)
 		char copy[PRINTED_MAX];
 		const char *line;
 
-		snprintf(copy, sizeof(copy), "%.*s", (int)n, output);
+		TEXT_FORMAT(copy, "%.*s", (int)n, output);
 		output += n + (output[n] != '\0');
 		line = trim_line(copy);
 		if (weigh_line(line) < best)
@@ -173,7 +173,7 @@ stderr_log_open(
 static int64_t
 seconds_until(struct moment deadline)
 {
-	int64_t ms = moment_left_ms(deadline, moment_now());
+	int64_t ms = moment_until_ms(deadline);
 
 	return ms < 1000 ? 1 : ms / 1000;
 }
@@ -184,8 +184,7 @@ name_output(const struct instance *instance, const char *verb,
 {
 	snprintf(ret_name, OUTPUT_NAME_MAX, "gs_ctl-%s-%.64s-%08" PRIx32 ".log",
 	    verb, file_basename(instance->datadir), fnv1a(instance->datadir));
-	snprintf(child->output_path, sizeof(child->output_path),
-	    OUTPUT_DIR "/gaussha-%s", ret_name);
+	TEXT_FORMAT(child->output_path, OUTPUT_DIR "/gaussha-%s", ret_name);
 }
 
 /*
@@ -208,7 +207,7 @@ prepare_output(const struct instance *instance, const char *verb,
 
 	(void)own_directory_make(OWN_DIRECTORY_RUN);
 	name_output(instance, verb, name, child);
-	snprintf(link, sizeof(link), OWN_DIRECTORY_RUN "/%s", name);
+	TEXT_FORMAT(link, OWN_DIRECTORY_RUN "/%s", name);
 	/*
 	 * Remove the old file instead of reusing it, because a server may still
 	 * have it open as its stderr.
@@ -354,7 +353,7 @@ gs_ctl_end(struct gs_ctl_child *child)
 			(void)kill(child->pid, SIGKILL);
 		/* Its lock is free only when it has exited. */
 		(void)child_wait(&(struct child){ .pid = child->pid, .fd = -1 },
-		    moment_after(moment_now(), DEATH_MS));
+		    moment_in(DEATH_MS));
 		child->pid = 0;
 	}
 	if (child->promoted != NULL)
@@ -485,7 +484,7 @@ gs_ctl_skip_silent_nodes(pid_t builder)
 		}
 		if (n > 0)
 			(void)sock_diag_reset_unanswered(
-			    inodes, n, moment_after(moment_now(), RESET_MS));
+			    inodes, n, moment_in(RESET_MS));
 	}
 }
 

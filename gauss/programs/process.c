@@ -269,8 +269,7 @@ kill_some(const struct instance *instance, const pid_t *pids, int npids,
 	later = moment_within(deadline, LOOK_AGAIN_MS);
 	for (int i = 0; i < npids; i++) {
 		(void)poll(&(struct pollfd){ fds[i], POLLIN, 0 }, 1,
-		    (int)moment_left_ms(
-			fds[i] < 0 ? soon : later, moment_now()));
+		    (int)moment_until_ms(fds[i] < 0 ? soon : later));
 		file_close(&fds[i]);
 	}
 }
@@ -283,8 +282,7 @@ process_kill_all(
 	pid_t pids[VICTIMS_MAX],
 	    server = find_server_or_remains(instance, &is_server);
 
-	if (death_prove(instance, server,
-		moment_after(moment_now(), PROOF_MS)) == DEATH_DUMPING)
+	if (death_prove(instance, server, moment_in(PROOF_MS)) == DEATH_DUMPING)
 		return true;
 	for (;;) {
 		int npids = find_all(instance, pids, VICTIMS_MAX);
@@ -296,7 +294,7 @@ process_kill_all(
 		if (npids < 0)
 			return why_fail(
 			    why, "cannot read /proc: %s", strerror(errno));
-		if (moment_left_ms(deadline, moment_now()) == 0)
+		if (moment_has_passed(deadline))
 			return why_fail(why,
 			    "process %d in %s does not die of SIGKILL",
 			    (int)pids[0], instance->datadir);

@@ -188,8 +188,7 @@ is_served(int directory, const char *name)
 	SCOPED_FD fd =
 	    socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 
-	snprintf(address.sun_path, sizeof(address.sun_path),
-	    "/proc/self/fd/%d/%s", directory, name);
+	TEXT_FORMAT(address.sun_path, "/proc/self/fd/%d/%s", directory, name);
 	return connect(fd, (const struct sockaddr *)&address,
 		   sizeof(address)) == 0 ||
 	       (errno != ECONNREFUSED && errno != ENOENT);

@@ -131,7 +131,7 @@ await_filter(
 
 	while (ports->closure != SERVER_PORTS_UNCHANGED &&
 	       !is_filtered(ports, until)) {
-		if (moment_left_ms(until, moment_now()) == 0)
+		if (moment_has_passed(until))
 			return why_fail(why,
 			    "the packet filter does not close the ports %u and %u, so the server is not started: check that gausshad runs and nft works on this node, or turn the filter off with local_access=all replication_access=all",
 			    ports->port, ports->port + 1);
@@ -172,8 +172,7 @@ server_start_alone(const struct instance *instance, const char *log,
 	struct run command;
 
 	owner_run_prepare(instance, argv,
-	    moment_after(moment_now(), (int64_t)(wait_s + GRACE_S) * 1000),
-	    program, &command);
+	    moment_in((int64_t)(wait_s + GRACE_S) * 1000), program, &command);
 	return server_start_closed(&ports, &command, NULL, why);
 }
 
@@ -205,7 +204,7 @@ server_stop_is_needed(const struct instance *instance)
 static bool
 await_exit(const struct instance *instance, int64_t ms)
 {
-	const struct moment deadline = moment_after(moment_now(), ms);
+	const struct moment deadline = moment_in(ms);
 
 	while (server_stop_is_needed(instance))
 		if (!await_again(deadline, STOP_POLL_MS))
@@ -221,7 +220,7 @@ write_checkpoint(const struct instance *instance)
 {
 	static struct instance running;
 	SCOPED_SESSION *session = NULL;
-	struct moment deadline = moment_after(moment_now(), LOGIN_MS);
+	struct moment deadline = moment_in(LOGIN_MS);
 
 	running = *instance;
 	if (!instance_follow_server(&running))
@@ -229,9 +228,8 @@ write_checkpoint(const struct instance *instance)
 	session = session_open(&running, deadline, NULL, NULL);
 	if (session != NULL && session_execute(session, deadline,
 				   "set statement_timeout = 0", NULL))
-		(void)session_execute(session,
-		    moment_after(moment_now(), CHECKPOINT_MS), "checkpoint",
-		    NULL);
+		(void)session_execute(
+		    session, moment_in(CHECKPOINT_MS), "checkpoint", NULL);
 }
 
 /* Waits until no thread is runnable: a thread that sleeps has finished
@@ -239,13 +237,12 @@ write_checkpoint(const struct instance *instance)
 static void
 await_threads(pid_t postmaster)
 {
-	const struct moment deadline = moment_after(moment_now(), SETTLE_MS);
+	const struct moment deadline = moment_in(SETTLE_MS);
 
 	while (proc_has_thread_in(postmaster, "R"))
 		if (!await_again(deadline, STOP_POLL_MS))
 			break;
-	(void)shutdown_await_moment(
-	    postmaster, moment_after(moment_now(), SETTLE_MS));
+	(void)shutdown_await_moment(postmaster, moment_in(SETTLE_MS));
 }
 
 /*
@@ -256,14 +253,13 @@ await_threads(pid_t postmaster)
 static bool
 await_shutdown(const struct instance *instance, pid_t postmaster)
 {
-	const struct moment deadline = moment_after(moment_now(), BUSY_MS);
+	const struct moment deadline = moment_in(BUSY_MS);
 	int64_t idle_ms = 0;
 
 	while (!await_exit(instance, STOP_POLL_MS)) {
 		if (!proc_has_thread_in(postmaster, "RD"))
 			idle_ms += STOP_POLL_MS;
-		if (idle_ms >= FAST_MS ||
-		    moment_left_ms(deadline, moment_now()) == 0)
+		if (idle_ms >= FAST_MS || moment_has_passed(deadline))
 			return false;
 	}
 	return true;
@@ -296,8 +292,7 @@ server_stop_alone(
 	if (process_signal_server(instance, SIGQUIT) &&
 	    await_exit(instance, IMMEDIATE_MS))
 		return true;
-	return process_kill_all(
-		   instance, moment_after(moment_now(), KILL_MS), why) &&
+	return process_kill_all(instance, moment_in(KILL_MS), why) &&
 	       (await_exit(instance, KILL_MS) ||
 		   why_fail(why, "the server in %.300s does not stop",
 		       instance->datadir));

@@ -175,15 +175,14 @@ static bool
 recovery_end_await(struct session *session, struct moment deadline,
     struct startup_thread thread, struct recovery_pause *pause, struct why *why)
 {
-	const struct moment extreme = moment_after(moment_now(), EXTREME_MS);
+	const struct moment extreme = moment_in(EXTREME_MS);
 	bool is_pause_known = false, is_paused = false, is_end_asked = false;
 	struct ending_recovery end = {
 		.thread = thread,
-		.next_reload =
-		    moment_after(moment_now(), thread.id == 0 ? 0 : SLOW_MS),
+		.next_reload = moment_in(thread.id == 0 ? 0 : SLOW_MS),
 	};
 
-	while (moment_left_ms(deadline, moment_now()) > LOOK_MS) {
+	while (moment_until_ms(deadline) > LOOK_MS) {
 		struct moment begun = moment_now();
 		struct server_state state;
 

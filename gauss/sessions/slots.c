@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "gauss/sessions/slots.h"
 
-#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -104,7 +103,7 @@ slots_drop_unused(struct session *session, const char *name,
 	    !session_quote(session, name, literal, sizeof(literal)))
 		return why_fail(
 		    why, "invalid name of a replication slot: %.64s", name);
-	snprintf(sql, sizeof(sql),
+	TEXT_FORMAT(sql,
 	    "select pg_drop_replication_slot(slot_name::name)"
 	    " from pg_get_replication_slots() where slot_name = %s"
 	    " and slot_type = 'physical' and not active",

@@ -455,8 +455,7 @@ hba_find_strangers(const char *text, const char *user, const char *hosts,
 			      !is_keyword(&line.from, "samenet"))
 			continue;
 		ret_found[n].line = number;
-		snprintf(ret_found[n].from, sizeof(ret_found[n].from), "%.63s",
-		    line.from.text);
+		TEXT_FORMAT(ret_found[n].from, "%.63s", line.from.text);
 		n++;
 	}
 	return n;

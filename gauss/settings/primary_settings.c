@@ -104,8 +104,7 @@ primary_settings_cut(const struct primary_files *files, uint32_t offset,
 	piece->nhba = (uint32_t)nhba;
 	piece->mark = fnv1a_add(fnv1a(files->conf), files->hba, nhba);
 	if (offset < nconf + nhba)
-		snprintf(piece->text, sizeof(piece->text), "%.*s",
-		    (int)sizeof(piece->text) - 1,
+		TEXT_FORMAT(piece->text, "%.*s", (int)sizeof(piece->text) - 1,
 		    offset < nconf ? files->conf + offset
 				   : files->hba + (offset - nconf));
 }
@@ -178,7 +177,7 @@ refuse_large(const char *datadir, const char *name, off_t limit,
 	 */
 	strcpy(ret_settings->owner, "-");
 	ret_settings->piece.kind = PIECE_REFUSED;
-	snprintf(ret_settings->piece.text, sizeof(ret_settings->piece.text),
+	TEXT_FORMAT(ret_settings->piece.text,
 	    "the primary's %s exceeds the limit of %u kB", name,
 	    (unsigned)(limit / 1024));
 	return true;
@@ -331,8 +330,8 @@ put_peer(struct settings_output *out, unsigned number,
 {
 	char name[CONF_NAME_MAX], value[CONF_VALUE_MAX];
 
-	snprintf(name, sizeof(name), PEER "%u", number);
-	snprintf(value, sizeof(value),
+	TEXT_FORMAT(name, PEER "%u", number);
+	TEXT_FORMAT(value,
 	    "localhost=%s localport=%s localheartbeatport=%s "
 	    "localservice=%s remotehost=%s remoteport=%s "
 	    "remoteheartbeatport=%s remoteservice=%s",

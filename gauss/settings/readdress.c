@@ -111,11 +111,10 @@ copy_peer(const struct conf_setting peers[], const char *to,
 		 * Keep only the existing node's first channel; further ones
 		 * follow a comma.
 		 */
-		snprintf(first, sizeof(first), "%.*s",
-		    (int)strcspn(peers[i].value, ","), peers[i].value);
+		TEXT_FORMAT(first, "%.*s", (int)strcspn(peers[i].value, ","),
+		    peers[i].value);
 		remove_mark(first);
-		snprintf(
-		    host, sizeof(host), "%.*s", (int)strcspn(at, " ,"), at);
+		TEXT_FORMAT(host, "%.*s", (int)strcspn(at, " ,"), at);
 		return replace_host(first, host, to, ret_value);
 	}
 	return false;
@@ -192,8 +191,8 @@ readdress_mark_cascade(const struct instance *instance, const char *host,
 	 * because only the node's first address counts.
 	 */
 	n = strcspn(plain, ",");
-	snprintf(value, sizeof(value), "%.*s%s%s", (int)n, plain,
-	    is_cascade ? MARK : "", plain + n);
+	TEXT_FORMAT(value, "%.*s%s%s", (int)n, plain, is_cascade ? MARK : "",
+	    plain + n);
 	return strcmp(value, peers[i].value) == 0 ||
 	       (conf_change(instance, peers[i].name, value, deadline, why) &&
 		   conf_change_reload_twice(instance, why));
@@ -230,7 +229,7 @@ change_rules(const struct instance *instance, const char *from, const char *to,
 
 	do
 		error = try_rules(instance, from, to, deadline);
-	while (error == -EAGAIN && moment_left_ms(deadline, moment_now()) > 0);
+	while (error == -EAGAIN && !moment_has_passed(deadline));
 	return error == 0 || why_fail(why, "cannot change %s: %s",
 				 OWNER_PATH(instance, HBA), strerror(-error));
 }

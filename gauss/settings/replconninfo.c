@@ -2,7 +2,6 @@
 #include "gauss/settings/replconninfo.h"
 
 #include <stddef.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "gauss/instance.h"
@@ -94,7 +93,7 @@ replconninfo_read_settings(const struct instance *instance,
 	static char names[2 * PEERS_MAX][CONF_NAME_MAX];
 
 	for (unsigned i = 0; i < n; i++) {
-		snprintf(names[i], sizeof(names[i]), "%sreplconninfo%u",
+		TEXT_FORMAT(names[i], "%sreplconninfo%u",
 		    i < PEERS_MAX ? "" : "cross_cluster_", i % PEERS_MAX + 1);
 		ret_settings[i].name = names[i];
 	}
@@ -116,12 +115,9 @@ replconninfo_read(const struct instance *instance,
 	for (unsigned i = 0; i < PEERS_MAX; i++) {
 		if (*skip_blanks(settings[i].value) == '\0')
 			continue;
-		if (!replconninfo_parse(
-			settings[i].value, &peers[npeers], why)) {
-			why_prefix(why, "%s in %s/postgresql.conf",
+		if (!replconninfo_parse(settings[i].value, &peers[npeers], why))
+			return why_fail_in(why, "%s in %s/postgresql.conf",
 			    settings[i].name, instance->datadir);
-			return false;
-		}
 		npeers++;
 	}
 	memcpy(ret_peers, peers, npeers * sizeof(peers[0]));

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <netdb.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/socket.h>
@@ -139,8 +138,7 @@ read_tls_file(const struct examination *exam, const char *setting,
 {
 	if (read_pem_file(exam, setting, ret_text, why))
 		return true;
-	why_prefix(why, "ssl is on, but %s is unusable", setting);
-	return false;
+	return why_fail_in(why, "ssl is on, but %s is unusable", setting);
 }
 
 /* An encrypted key is not compared with its certificate, because only openGauss
@@ -160,11 +158,9 @@ has_tls_files(
 	    !read_tls_file(exam, "ssl_key_file", key, why))
 		return false;
 	if (strstr(key, "ENCRYPTED") == NULL &&
-	    !certificate_has_key(chain, key, why)) {
-		why_prefix(why, "ssl is on, but %.200s is unusable",
+	    !certificate_has_key(chain, key, why))
+		return why_fail_in(why, "ssl is on, but %.200s is unusable",
 		    value_of(exam, "ssl_cert_file"));
-		return false;
-	}
 	days = certificate_days_left(chain);
 	if (days < 0) {
 		risks->validity = TLS_INVALID;
@@ -225,8 +221,7 @@ has_valid_rules(const struct examination *exam, struct why *why)
 	if (hba_allows_start(
 		text, conf_value_is_on(value_of(exam, "ssl")), why))
 		return true;
-	why_prefix(why, "%s", path);
-	return false;
+	return why_fail_in(why, "%s", path);
 }
 
 /*
@@ -243,8 +238,8 @@ has_library(const struct examination *exam, const char *name, struct why *why)
 	if (is_in_libdir)
 		name += strlen(prefix);
 	if (name[0] != '/') {
-		snprintf(directory, sizeof(directory), "%s/lib/postgresql/",
-		    exam->instance->gausshome);
+		TEXT_FORMAT(
+		    directory, "%s/lib/postgresql/", exam->instance->gausshome);
 		/*
 		 * Accept the library if its path is uncertain. That includes a
 		 * name with capitals, which the server folds to lower case
@@ -308,10 +303,9 @@ has_each(const struct examination *exam, const char *setting,
 	const char *item;
 
 	while ((item = strsep(&rest, SEPARATORS)) != NULL)
-		if (item[0] != '\0' && !has(exam, item, why)) {
-			why_prefix(why, "%s in postgresql.conf", setting);
-			return false;
-		}
+		if (item[0] != '\0' && !has(exam, item, why))
+			return why_fail_in(
+			    why, "%s in postgresql.conf", setting);
 	return true;
 }
 

@@ -176,8 +176,7 @@ await_closed(const struct instance *instance, struct session *session,
 			return false;
 		if (settings.bypasses == 0)
 			return conf_change_reload_again(instance, why);
-	} while (
-	    moment_left_ms(deadline, moment_now()) > CONF_CHANGE_RELOADED_MS);
+	} while (moment_until_ms(deadline) > CONF_CHANGE_RELOADED_MS);
 	return why_fail(why, "%s, though postgresql.conf says otherwise",
 	    sync_settings_text(settings.bypasses, text, sizeof(text)));
 }

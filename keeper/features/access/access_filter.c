@@ -85,8 +85,7 @@ note_server(const struct database *database, struct access_server *server)
 	server->has_routes = server->has_answered && observer->survey.is_made;
 	if (!server->has_routes)
 		return;
-	snprintf(routes->hosts, sizeof(routes->hosts), "%s %s",
-	    observer->survey.own_host,
+	TEXT_FORMAT(routes->hosts, "%s %s", observer->survey.own_host,
 	    peer_entries_are_retained(database) ? "" : observer->survey.peers);
 	routes->has_more_channels = observer->survey.has_more_channels;
 	routes->local_port = observer->survey.other_local_port;
@@ -477,7 +476,7 @@ describe_rules(const struct database *database, struct access_state *ret_state)
 			state.rules = 0;
 		else if (access_filter_is_wanted(
 			     of->local_access, of->replication_access))
-			snprintf(state.problem, sizeof(state.problem),
+			TEXT_FORMAT(state.problem,
 			    "the keeper does not know the database's port yet");
 	} else if (filter->has_failed) {
 		/* The update has failed, so the former rules still apply,
@@ -485,7 +484,7 @@ describe_rules(const struct database *database, struct access_state *ret_state)
 		if (!filter->is_missing ||
 		    keeper->io->access_hold_is_in_force())
 			state = database->access;
-		snprintf(state.problem, sizeof(state.problem), "%.*s",
+		TEXT_FORMAT(state.problem, "%.*s",
 		    (int)sizeof(state.problem) - 1, filter->outcome->why.text);
 	} else {
 		if (facts->claim != ACCESS_CLAIM_NONE)
@@ -493,7 +492,7 @@ describe_rules(const struct database *database, struct access_state *ret_state)
 		state.regions = facts->regions.mark != 0 ? facts->regions.mark
 							 : MARK_UNKNOWN;
 		if (facts->claim <= ACCESS_CLAIM_SHARED)
-			snprintf(state.problem, sizeof(state.problem),
+			TEXT_FORMAT(state.problem,
 			    "another user's process or database has the port %u or %u (ss -ltnp)",
 			    facts->port, facts->port + 1);
 		else if (facts->access != LOCAL_ACCESS_ALL ||

@@ -57,8 +57,7 @@ firewall_cmd(struct firewalld_outcome *outcome, const struct set *set,
 		*next++ = set->option;
 	*next++ = option;
 	*next = is_permanent ? "--permanent" : NULL;
-	tool = (struct run){ .argv = argv,
-		.deadline = moment_after(moment_now(), COMMAND_MS) };
+	tool = (struct run){ .argv = argv, .deadline = moment_in(COMMAND_MS) };
 	if (!run(&tool, set != NULL ? &outcome->why : &outcome->left_open))
 		return NULL;
 	for (char *at = tool.output; (at = strchr(at, '\n')) != NULL;)
@@ -187,11 +186,9 @@ close_service(struct firewalld_outcome *outcome)
 	if (!sets_admit_pcs(outcome))
 		return false;
 	EACH_OF (set, sets, FIREWALLD_NODES_SETS)
-		if (firewall_cmd(outcome, NULL, false, set->query) == NULL) {
-			why_prefix(&outcome->left_open,
+		if (firewall_cmd(outcome, NULL, false, set->query) == NULL)
+			return why_fail_in(&outcome->left_open,
 			    "firewalld does not confirm the nodes' rules, which gaussha prepare adds");
-			return false;
-		}
 	if (firewall_cmd(outcome, NULL, true, remove) == NULL ||
 	    firewall_cmd(outcome, NULL, false, remove) == NULL)
 		return false;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/access/peer_entries.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "gauss/settings/readdress.h"
@@ -88,8 +87,8 @@ note_stored(struct peer_entries *state)
 	char own[PEER_HOST_MAX];
 	unsigned n;
 
-	snprintf(own, sizeof(own), "%.*s", (int)strcspn(state->stored, " "),
-	    state->stored);
+	TEXT_FORMAT(
+	    own, "%.*s", (int)strcspn(state->stored, " "), state->stored);
 	if (!peer_host_is_member(state->page, own) ||
 	    !has_all_addresses(state->page))
 		return;
@@ -148,7 +147,7 @@ request_readdress(struct database *database, struct entry_change *last,
 	struct db_worker_request request = { .operation = DB_WORKER_READDRESS };
 	uint32_t id;
 
-	snprintf(request.names, sizeof(request.names), "%s %s", from, to);
+	TEXT_FORMAT(request.names, "%s %s", from, to);
 	if (from[0] == '\0' && strcmp(request.names, last->names) == 0 &&
 	    moment_between_ms(last->at, now) < RETRY_MS)
 		return 0;
@@ -156,7 +155,7 @@ request_readdress(struct database *database, struct entry_change *last,
 	if (id == 0)
 		return 0;
 	last->at = now;
-	snprintf(last->names, sizeof(last->names), "%s %s", from, to);
+	TEXT_FORMAT(last->names, "%s %s", from, to);
 	database->observer.surveyed_at = MOMENT_UNSET;
 	return id;
 }
@@ -479,8 +478,7 @@ peer_readdress_on_message(struct database *database,
 	if (!readdress_is_host(message->from) ||
 	    !readdress_is_host(message->to))
 		return;
-	snprintf(request.names, sizeof(request.names), "%s %s", message->from,
-	    message->to);
+	TEXT_FORMAT(request.names, "%s %s", message->from, message->to);
 	if (observer_ask(database, &request, CHANGE_MS, now) == 0) {
 		log_warning(
 		    "%s: the database does not run here, so its configuration still has %s instead of %s",

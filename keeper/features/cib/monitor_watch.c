@@ -77,8 +77,7 @@ refresh_resource(const void *subject)
 	struct why why;
 
 	if (pacemaker_refresh_resource(database->name,
-		database->registration.node,
-		moment_after(moment_now(), TOOLS_MS), &why))
+		database->registration.node, moment_in(TOOLS_MS), &why))
 		return true;
 	log_warning(
 	    "%s: crm_resource --refresh failed: %s", database->name, why.text);

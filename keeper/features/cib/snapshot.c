@@ -187,13 +187,11 @@ read_parts(const void *subject)
 	page->has[SNAPSHOT_STATUS] =
 	    reader->parts[SNAPSHOT_STATUS].is_running &&
 	    snapshot_parse_status(
-		xpath_run(crm_mon, moment_after(moment_now(), TOOL_MS)),
-		&page->status);
+		xpath_run(crm_mon, moment_in(TOOL_MS)), &page->status);
 	page->has[SNAPSHOT_CIB] =
 	    reader->parts[SNAPSHOT_CIB].is_running &&
 	    snapshot_parse_cib(
-		xpath_run(cibadmin, moment_after(moment_now(), TOOL_MS)),
-		&page->cib);
+		xpath_run(cibadmin, moment_in(TOOL_MS)), &page->cib);
 	return true;
 }
 

@@ -2,7 +2,6 @@
 #include "keeper/features/cib/snapshot_xml.h"
 
 #include <arpa/inet.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "lib/text.h"
@@ -82,8 +81,7 @@ copy_parameter(const struct xpath_element *primitive, const char *name,
 	struct xpath_list pairs;
 	char path[96];
 
-	snprintf(
-	    path, sizeof(path), "instance_attributes/nvpair[@name='%s']", name);
+	TEXT_FORMAT(path, "instance_attributes/nvpair[@name='%s']", name);
 	pairs = xpath_find(primitive, path);
 	ret_value[0] = '\0';
 	return pairs.n == 0 || (pairs.n == 1 && xpath_copy(pairs.elements[0],

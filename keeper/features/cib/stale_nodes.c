@@ -2,7 +2,6 @@
 #include "keeper/features/cib/stale_nodes.h"
 
 #include <arpa/inet.h>
-#include <stdio.h>
 #include <time.h>
 
 #include "keeper/keeper.h"
@@ -48,8 +47,7 @@ is_in_cib(const char *name, struct moment deadline)
 		"--xpath", path, NULL };
 	struct run query = { .argv = argv, .deadline = deadline };
 
-	snprintf(path, sizeof(path),
-	    "/cib/configuration/nodes/node[@uname='%s']", name);
+	TEXT_FORMAT(path, "/cib/configuration/nodes/node[@uname='%s']", name);
 	return run(&query, NULL) || query.exit_status != PACEMAKER_NO_SUCH;
 }
 
@@ -91,7 +89,7 @@ static bool
 forget_removed(const void *subject)
 {
 	const struct keeper *keeper = subject;
-	struct moment deadline = moment_after(moment_now(), TOOLS_MS);
+	struct moment deadline = moment_in(TOOLS_MS);
 	struct known_nodes known;
 	bool is_done = true;
 
@@ -192,7 +190,7 @@ start_transition(struct moment deadline, struct why *why)
 	char now_s[32];
 	const struct attribute attribute = { ATTRIBUTE_NAME_REJOINED, now_s };
 
-	snprintf(now_s, sizeof(now_s), "%lld", (long long)time(NULL));
+	TEXT_FORMAT(now_s, "%lld", (long long)time(NULL));
 	return pacemaker_set_attributes(&attribute, 1, deadline, why);
 }
 
@@ -200,7 +198,7 @@ start_transition(struct moment deadline, struct why *why)
 static bool
 correct_nodes(const void *ids)
 {
-	struct moment deadline = moment_after(moment_now(), TOOLS_MS);
+	struct moment deadline = moment_in(TOOLS_MS);
 	char name[NODE_NAME_MAX];
 	struct why why;
 

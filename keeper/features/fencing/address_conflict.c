@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/fencing/address_conflict.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "keeper/keeper.h"
@@ -38,7 +37,7 @@ claim_of(struct keeper *keeper, const char *address)
 		if (conflict->claims[i].asked.ms < claim->asked.ms)
 			claim = &conflict->claims[i];
 	memset(claim, 0, sizeof(*claim));
-	snprintf(claim->address, sizeof(claim->address), "%.63s", address);
+	TEXT_FORMAT(claim->address, "%.63s", address);
 	return claim;
 }
 
@@ -48,7 +47,7 @@ send_message(struct keeper *keeper, bool is_question, const char *address)
 	struct address_conflict_message message = { .is_question =
 							is_question };
 
-	snprintf(message.address, sizeof(message.address), "%.63s", address);
+	TEXT_FORMAT(message.address, "%.63s", address);
 	(void)CONNECTION_SEND(keeper, PACKET_ADDRESS, &message);
 }
 

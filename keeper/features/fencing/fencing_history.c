@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/fencing/fencing_history.h"
 
-#include <stdio.h>
-
 #include "keeper/core/promotion/activity.h"
 #include "keeper/keeper.h"
 #include "keeper/services/store/disk_queue.h"
@@ -80,7 +78,7 @@ add_event(struct keeper *keeper, const struct fence_event *event)
 	TEXT_COPY(entry.target, event->target);
 	TEXT_COPY(entry.by, event->delegate);
 	TEXT_COPY(entry.device, FENCINGS_PACEMAKER);
-	snprintf(entry.proof, sizeof(entry.proof),
+	TEXT_FORMAT(entry.proof,
 	    "reported by Pacemaker, requested by %.56s on %.56s", event->client,
 	    event->origin);
 	/* Do not log a fencing that is too old to enter the list, because every
@@ -206,8 +204,8 @@ read_history(const void *subject)
 {
 	const struct keeper *keeper = subject;
 
-	return fence_events_read("*", moment_after(moment_now(), TOOL_MS),
-	    keeper->fencing_poll.page);
+	return fence_events_read(
+	    "*", moment_in(TOOL_MS), keeper->fencing_poll.page);
 }
 
 static void

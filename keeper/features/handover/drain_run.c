@@ -181,8 +181,7 @@ write_checkpoint(const void *subject)
 {
 	struct why why = { "" };
 
-	if (drain_checkpoint(
-		subject, moment_after(moment_now(), LONGEST_MS), &why))
+	if (drain_checkpoint(subject, moment_in(LONGEST_MS), &why))
 		return true;
 	log_warning("no checkpoint before the stop: %s", why.text);
 	return false;

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/history/cause_watch.h"
 
-#include <stdio.h>
-
 #include "fencing/tolerance.h"
 #include "keeper/core/promotion/activity.h"
 #include "keeper/keeper.h"
 #include "keeper/services/store/disk_queue.h"
 #include "keeper/services/store/store.h"
+#include "lib/text.h"
 
 /*
  * A gap between two ticks counts as a stall of this node if it lasts this long.
@@ -42,8 +41,7 @@ load_ending(struct database *database)
 
 	(void)keeper->io->store_load(keeper->state_directory, STORED_ENDING,
 	    database->name, &watch->stored, &why);
-	snprintf(
-	    name, sizeof(name), "%s." RUN_SUFFIX_ENDING_READ, database->name);
+	TEXT_FORMAT(name, "%s." RUN_SUFFIX_ENDING_READ, database->name);
 	has_booted = keeper->io->small_file_read_head(
 			 keeper->run_directory, name, mark, sizeof(mark)) < 0;
 	if (has_booted)

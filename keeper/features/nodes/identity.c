@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/nodes/identity.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "gauss/markers/last_run.h"
@@ -9,6 +8,7 @@
 #include "keeper/services/store/disk_queue.h"
 #include "keeper/services/store/store.h"
 #include "lib/log.h"
+#include "lib/text.h"
 #include "protocol/files.h"
 #include "protocol/messages.h"
 
@@ -66,8 +66,7 @@ set_database_aside(struct keeper *keeper, const char *database)
 	log_warning("%s: the record here is void, and is kept as %s.former",
 	    database, record);
 	for (size_t i = 0; i < sizeof(suffixes) / sizeof(suffixes[0]); i++) {
-		snprintf(
-		    file, sizeof(file), "%.63s.%.15s", database, suffixes[i]);
+		TEXT_FORMAT(file, "%.63s.%.15s", database, suffixes[i]);
 		if (!set_aside(keeper, file))
 			return false;
 	}

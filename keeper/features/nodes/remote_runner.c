@@ -61,21 +61,20 @@ serve_call(int keeper_fd)
 {
 	struct part_message input = { 0 };
 	struct part_transfer transfer = { 0 };
-	struct moment deadline = moment_after(moment_now(), SERVE_MS);
+	struct moment deadline = moment_in(SERVE_MS);
 	struct why why = { "" };
 
 	(void)keeper_fd;
 	process_end_priority();
 	transfer.input = &input;
 	if (part_transfer_open(&transfer, next_call.id, next_call.node, &why) &&
-	    part_transfer_await_peer(&transfer,
-		moment_after(moment_now(), REMOTE_COMMAND_JOIN_MS)) &&
+	    part_transfer_await_peer(
+		&transfer, moment_in(REMOTE_COMMAND_JOIN_MS)) &&
 	    part_transfer_await_input(&transfer, deadline)) {
 		int fd = remote_command_run(
 		    next_call.command, input.bytes, input.nbytes, &why);
 
-		part_transfer_serve(
-		    &transfer, fd, &why, moment_after(moment_now(), SERVE_MS));
+		part_transfer_serve(&transfer, fd, &why, moment_in(SERVE_MS));
 	}
 	part_transfer_close(&transfer);
 }
@@ -190,8 +189,7 @@ collect_part(struct why *why)
 	snprintf(from, sizeof(from), "--from=@%u", part_order.from_s);
 	snprintf(to, sizeof(to), "--to=@%u", part_order.to_s);
 	tool.argv = argv;
-	tool.deadline =
-	    moment_after(moment_now(), PART_TRANSFER_COLLECT_MS + PACK_MS);
+	tool.deadline = moment_in(PART_TRANSFER_COLLECT_MS + PACK_MS);
 	if (!run(&tool, why))
 		return -1;
 	fd = open(PART_PATH, O_RDONLY | O_CLOEXEC);

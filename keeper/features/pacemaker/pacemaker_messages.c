@@ -2,7 +2,6 @@
 #include "keeper/features/pacemaker/pacemaker_messages.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -53,7 +52,7 @@ serve_messages(int fd)
 	while (TEMP_FAILURE_RETRY(recv(fd, &message, sizeof(message), 0)) ==
 		   (ssize_t)sizeof(message) &&
 	       message.nattributes <= PACEMAKER_WORKER_ATTRIBUTES_MAX) {
-		struct moment deadline = moment_after(moment_now(), MESSAGE_MS);
+		struct moment deadline = moment_in(MESSAGE_MS);
 		struct pacemaker_worker_answer answer = { .ok = false };
 
 		answer.ok =
@@ -128,7 +127,7 @@ pacemaker_gateway_next(struct pacemaker_gateway *gateway,
 	if (!is_gateway_due(gateway, now))
 		return false;
 	memset(ret_message, 0, sizeof(*ret_message));
-	snprintf(number, sizeof(number), "%u", (unsigned)values.nanswering);
+	TEXT_FORMAT(number, "%u", (unsigned)values.nanswering);
 	add_attribute(ret_message, ATTRIBUTE_NAME_GATEWAY, number);
 	add_attribute(
 	    ret_message, ATTRIBUTE_NAME_RELAY, relay_texts[values.relay]);

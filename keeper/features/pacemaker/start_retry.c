@@ -135,8 +135,7 @@ clear_failure(const void *subject)
 	struct why why;
 
 	if (pacemaker_clear_failed_start(database->name,
-		database->registration.node,
-		moment_after(moment_now(), TOOLS_MS), &why))
+		database->registration.node, moment_in(TOOLS_MS), &why))
 		return true;
 	log_warning(
 	    "%s: crm_resource --cleanup failed: %s", database->name, why.text);

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/replication/standby_task.h"
 
-#include <stdio.h>
-
 #include "keeper/core/sync/lite.h"
 #include "keeper/keeper.h"
 #include "keeper/services/database/database_report.h"
 #include "lib/log.h"
+#include "lib/text.h"
 #include "lib/why.h"
 
 /* A request expires after this time. It is long, because the primary may first
@@ -275,8 +274,8 @@ standby_task_note_error(
 {
 	struct rebuild_error *error = &database->rebuild_error;
 
-	snprintf(error->text, sizeof(error->text), "%.*s",
-	    (int)sizeof(error->text) - 1, request->rebuild_error.text);
+	TEXT_FORMAT(error->text, "%.*s", (int)sizeof(error->text) - 1,
+	    request->rebuild_error.text);
 	count_error(error);
 	if (request->rebuild_error.ends_order &&
 	    database->standby_task.kind == REQUEST_TASK_REBUILD) {

@@ -56,8 +56,7 @@ examine_in_child(const void *subject)
 	const struct file_watch *watch = &database->file_watch;
 
 	return owner_call(&database->observer.worker.instance, examine_as_owner,
-	    watch, moment_after(moment_now(), EXAMINE_MS), watch->page,
-	    sizeof(*watch->page));
+	    watch, moment_in(EXAMINE_MS), watch->page, sizeof(*watch->page));
 }
 
 static void

@@ -3,7 +3,6 @@
 
 #include <inttypes.h>
 #include <limits.h>
-#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -73,8 +72,8 @@ on_log_read(void *context)
 
 	if (watch->reader.is_done && watch->asked == watch->subject &&
 	    watch->page[0] != '\0')
-		snprintf(watch->line, sizeof(watch->line), "%.*s",
-		    LOG_EXCERPT_MAX - 1, watch->page);
+		TEXT_FORMAT(
+		    watch->line, "%.*s", LOG_EXCERPT_MAX - 1, watch->page);
 }
 
 /* Returns what to search for in the server's log: the stream, the archive or
@@ -166,11 +165,9 @@ duration_of(int64_t ms)
 	struct duration duration;
 
 	if (ms < 120000)
-		snprintf(duration.text, sizeof(duration.text), "%" PRId64 " s",
-		    ms / 1000);
+		TEXT_FORMAT(duration.text, "%" PRId64 " s", ms / 1000);
 	else
-		snprintf(duration.text, sizeof(duration.text),
-		    "%" PRId64 " min", ms / 60000);
+		TEXT_FORMAT(duration.text, "%" PRId64 " min", ms / 60000);
 	return duration;
 }
 

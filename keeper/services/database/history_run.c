@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/services/database/history_run.h"
 
-#include <stdio.h>
-
 #include "keeper/keeper.h"
 #include "keeper/services/database/decide_cause.h"
 #include "keeper/services/store/disk_queue.h"
@@ -98,8 +96,8 @@ history_entry_make(const struct database *database, struct moment now,
 	if (risks & HISTORY_WITHIN_LAG)
 		history_write_loss(&run->details.loss, ret_entry->cause);
 	else if (risks & HISTORY_RAN_ALONE)
-		snprintf(ret_entry->cause, sizeof(ret_entry->cause),
-		    HISTORY_BY_HAND "; %.100s", run->cause);
+		TEXT_FORMAT(
+		    ret_entry->cause, HISTORY_BY_HAND "; %.100s", run->cause);
 }
 
 static enum ending_kind

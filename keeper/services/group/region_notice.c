@@ -221,8 +221,7 @@ compute_hmac(const char *text, size_t length, const uint8_t key[SHA256_BYTES],
     const char *host, unsigned port, uint8_t ret_code[SHA256_BYTES])
 {
 	char all[WHY_MAX + REGIONS_HOST_MAX + 16];
-	int n = snprintf(
-	    all, sizeof(all), "%s %u %.*s", host, port, (int)length, text);
+	int n = TEXT_FORMAT(all, "%s %u %.*s", host, port, (int)length, text);
 
 	return n > 0 && (size_t)n < sizeof(all) &&
 	       sha256_hmac(key, SHA256_BYTES, all, (size_t)n, ret_code);

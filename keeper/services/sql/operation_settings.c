@@ -37,7 +37,7 @@ await_shown(struct operation *op, const char *names, struct why *why)
 			return false;
 		if (strcmp(shown, names) == 0)
 			return true;
-		if (moment_left_ms(op->deadline, moment_now()) <= SHOW_AGAIN_MS)
+		if (moment_until_ms(op->deadline) <= SHOW_AGAIN_MS)
 			break;
 		if (moment_between_ms(reloaded_at, moment_now()) >=
 		    RELOAD_AGAIN_MS) {
@@ -80,9 +80,8 @@ close_and_probe(struct operation *op)
 {
 	int64_t probe_ms = op->request->probe_ms > 0 ? op->request->probe_ms
 						     : DB_WORKER_PROBE_MS;
-	struct moment probe_end =
-	    moment_earlier(moment_after(moment_now(), probe_ms),
-		moment_after(op->deadline, -probe_ms / 5));
+	struct moment probe_end = moment_earlier(
+	    moment_in(probe_ms), moment_after(op->deadline, -probe_ms / 5));
 
 	return set_names(op, SYNC_SETTINGS_NAMES_CLOSED, op->why) &&
 	       commit_probe_probe(op->instance, op->session, probe_end,
@@ -214,8 +213,7 @@ reload_until_shown(struct operation *op, const char *value)
 		    strcmp(shown, value) == 0)
 			return strcmp(value, "on") == 0 ||
 			       conf_change_reload_again(op->instance, op->why);
-	} while (moment_left_ms(op->deadline, moment_now()) >
-		 CONF_CHANGE_RELOADED_MS);
+	} while (moment_until_ms(op->deadline) > CONF_CHANGE_RELOADED_MS);
 	return why_fail(op->why, READ_ONLY " could not be set to %s", value);
 }
 

@@ -51,7 +51,7 @@ lacks_ending(const struct promotion_entry *entry)
 		if (endings[kind] != NULL &&
 		    strstr(entry->cause, endings[kind]) != NULL)
 			return false;
-	snprintf(absent, sizeof(absent), HISTORY_ABSENT, entry->from);
+	TEXT_FORMAT(absent, HISTORY_ABSENT, entry->from);
 	return strstr(entry->cause, absent) != NULL;
 }
 
@@ -100,10 +100,9 @@ history_name_loss(
 
 	if (names_loss(entry))
 		return false;
-	snprintf(cause, sizeof(cause), HISTORY_LOST " (%.24s had %s); %s", node,
+	TEXT_FORMAT(cause, HISTORY_LOST " (%.24s had %s); %s", node,
 	    lsn_text(to, position), entry->cause);
-	snprintf(entry->cause, sizeof(entry->cause), "%.*s",
-	    HISTORY_CAUSE_MAX - 1, cause);
+	TEXT_FORMAT(entry->cause, "%.*s", HISTORY_CAUSE_MAX - 1, cause);
 	entry->details.risks |= HISTORY_HAS_LOST;
 	return true;
 }
@@ -128,14 +127,13 @@ history_name_readers(struct promotion_entry *entry, const char *node,
 	char head[HISTORY_CAUSE_MAX], brief[32], full[HISTORY_CAUSE_MAX];
 	char more[16] = "";
 
-	snprintf(
-	    head, sizeof(head), "; %.*s ended ", (int)strcspn(node, "."), node);
+	TEXT_FORMAT(head, "; %.*s ended ", (int)strcspn(node, "."), node);
 	if (strstr(entry->cause, head) != NULL)
 		return false;
 	if (n > 1)
-		snprintf(more, sizeof(more), " +%" PRIu32, n - 1);
-	snprintf(brief, sizeof(brief), "session %" PRIu64, reader->id);
-	snprintf(full, sizeof(full), "%s (%.16s, %.16s)", brief, reader->user,
+		TEXT_FORMAT(more, " +%" PRIu32, n - 1);
+	TEXT_FORMAT(brief, "session %" PRIu64, reader->id);
+	TEXT_FORMAT(full, "%s (%.16s, %.16s)", brief, reader->user,
 	    reader->application);
 	return append(entry, head, full, more) ||
 	       append(entry, head, brief, more) ||
