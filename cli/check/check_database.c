@@ -77,15 +77,14 @@ observe_server(const struct instance *instance, struct check_database *database)
 	    " order by 1";
 	struct moment deadline = moment_in(ANSWER_MS);
 	enum session_failure failure;
-	struct why why;
 	struct session *session =
-	    session_open(instance, deadline, &failure, &why);
+	    session_open(instance, deadline, &failure, NULL);
 
 	if (session != NULL && session_ask(session, deadline,
 				   "select name, setting from pg_settings", 2,
-				   add_running, &database->settings, &why))
+				   add_running, &database->settings, NULL))
 		(void)session_ask(
-		    session, deadline, sql, 2, add_level, database, &why);
+		    session, deadline, sql, 2, add_level, database, NULL);
 	session_close(session);
 }
 
@@ -235,12 +234,11 @@ find_ports(const struct instance *instance, struct check_database *database)
 	struct conf_setting settings[] = { { .name = "include" },
 		{ .name = "include_if_exists" }, { .name = "include_dir" } };
 	struct instance now = *instance;
-	struct why why;
 
 	/* Report nothing if there are included files, because they may override
 	 * the port. */
 	if (!conf_file_read(instance, "postgresql.conf", settings,
-		G_N_ELEMENTS(settings), &why) ||
+		G_N_ELEMENTS(settings), NULL) ||
 	    settings[0].found || settings[1].found || settings[2].found ||
 	    !instance_follow_server(&now))
 		return;

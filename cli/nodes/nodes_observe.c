@@ -538,10 +538,9 @@ observe_local_instance(struct nodes_database *database)
 	static struct instance instance;
 	struct server_settings settings;
 	struct trial_start trial;
-	struct why problem;
 	int64_t kb;
 
-	if (!cib_open_instance(resource, &instance, &problem))
+	if (!cib_open_instance(resource, &instance, NULL))
 		return;
 	if (server_settings_read(&instance, &settings))
 		database->wal_senders = settings.wal_senders;

@@ -24,8 +24,7 @@ static uint32_t
 find_own_id(void)
 {
 	static struct part_transfer probe;
-	struct why why;
-	uint32_t node = part_transfer_open(&probe, (uint32_t)getpid(), 0, &why)
+	uint32_t node = part_transfer_open(&probe, (uint32_t)getpid(), 0, NULL)
 			    ? probe.group.nodeid
 			    : 0;
 
