@@ -151,7 +151,7 @@ $(BUILD)/finding_rows.c: packaging/finding_rows doc/findings.md doc/zh/findings.
 	@mkdir -p $(@D)
 	$(Q)$< $(DOCDIR) >$@.new && mv $@.new $@
 $(BUILD)/json_tables.c: packaging/json_tables cli/cluster/keeper_status.h cli/remote/remote_commands.h \
-                        cli/settings/settings_reply.h
+                        cli/settings/settings_reply.h cli/tls/tls_files.h backup/backup_commands.h
 	@mkdir -p $(@D)
 	$(Q)awk -f $^ >$@.new && mv $@.new $@
 GENERATED := $(BUILD)/finding_rows.o $(BUILD)/json_tables.o

@@ -9,61 +9,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "backup/backup_commands.h"
 #include "cli/remote/remote.h"
 
 struct why;
-
-/*
- * What one node reports about its data and its free space before a restore.
- * Only wal_mb includes the WAL.
- */
-struct restore_survey {
-	/* The data directory has a database that is not half built. */
-	bool has_data;
-	/*
-	 * The node is assumed to have the latest commits: it streams WAL, or
-	 * it is or was last the primary or a synchronous standby.
-	 */
-	bool has_latest;
-	/* The node's server would not start, or its WAL cannot be read. */
-	bool is_damaged;
-	/*
-	 * WAL positions. If the node's server is stopped, its commits end at or
-	 * before commits_end, and its WAL at wal_end. Otherwise commits_end is
-	 * its last checkpoint, and wal_end is 0.
-	 */
-	int64_t commits_end, wal_end;
-	bool can_rename; /* the data directory can be renamed */
-	int64_t data_mb, wal_mb;
-	int64_t free_mb; /* on all disks of its data */
-	/*
-	 * For data on several disks: the disk of the data directory (own), or
-	 * another disk (other), has no room for a second copy of its share of
-	 * the data.
-	 */
-	bool is_own_disk_short, is_other_disk_short;
-	/*
-	 * The free space in the data directory's parent; 0 if the database's
-	 * owner may not write there.
-	 */
-	int64_t beside_mb;
-	/* The parent is on another disk than the data directory. */
-	bool is_parent_apart;
-
-	/* About the cluster's last restore. */
-	bool is_superseded; /* the node's data is older than that restore */
-	bool has_copy;      /* the node has kept its former data */
-
-	/* About the restore that is planned. */
-	bool has_directory, has_begun;
-	bool is_in_place, is_copied_in; /* see struct restore_facts */
-	/* The node's data directory already has the result of this restore. */
-	bool has_replaced;
-	/* That data was restored on this node, not copied from another node. */
-	bool is_origin;
-	/* The size of the directory that is to be restored; 0: unknown. */
-	int64_t restored_mb;
-};
 
 /* What becomes of a node's former data. */
 enum restore_fate {

@@ -18,33 +18,6 @@
 
 #define MARK_LETTERS "abcdefghijklmnopqrstuvwxyz0123456789_"
 
-struct last_wal_request {
-	const char *database;
-	int64_t after_s; /* since 1970 */
-	int64_t wait_s;
-	const char *mark;  /* the name of a restore point, or "" */
-	bool only_commits; /* for wait_s; GaussHA 0.8.0 ignores it */
-};
-
-struct last_wal_reply {
-	bool is_marked; /* the restore point exists; GaussHA 0.8.0 tests it */
-};
-
-static const struct json_row request_rows[] = {
-	JSON_VALUE_ROW(last_wal_request, database),
-	JSON_VALUE_ROW(last_wal_request, after_s),
-	JSON_VALUE_ROW(last_wal_request, wait_s),
-	JSON_VALUE_ROW(last_wal_request, mark),
-	JSON_VALUE_ROW(last_wal_request, only_commits),
-};
-
-static const struct json_row reply_rows[] = {
-	JSON_VALUE_ROW(last_wal_reply, is_marked),
-};
-
-static const struct json_table reply_table =
-    JSON_TABLE(last_wal_reply, reply_rows);
-
 /*
  * Writes a commit record and switches to a new WAL file. A transaction with an
  * id writes that record even if it changes nothing. The statements have no
@@ -124,7 +97,7 @@ serve_last_wal(const void *arguments, struct json *data, struct why *why)
 			return why_fail(
 			    why, "its clock has not reached that time yet");
 	deadline = moment_after(moment_now(), request->wait_s * 1000);
-	envelope_add_members(data, &reply_table,
+	envelope_add_members(data, &last_wal_reply_table,
 	    &(struct last_wal_reply){ request->mark[0] != '\0' });
 	return close_file(&instance, request, deadline, &last, why) &&
 	       (request->only_commits ||
@@ -134,9 +107,8 @@ serve_last_wal(const void *arguments, struct json *data, struct why *why)
 const struct envelope_command restore_last_wal_command = {
 	.name = "archive-last-wal",
 	.timeout_s = WAIT_MAX_S + 60,
-	.arguments = &(const struct json_table)JSON_TABLE(
-	    last_wal_request, request_rows),
-	.data = &reply_table,
+	.arguments = &last_wal_request_table,
+	.data = &last_wal_reply_table,
 	.serve = serve_last_wal,
 };
 

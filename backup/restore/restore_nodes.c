@@ -20,34 +20,6 @@
 
 #define MEASURE_MS 100000
 
-static const struct json_row survey_rows[] = {
-	JSON_VALUE_ROW(restore_survey, has_data),
-	JSON_VALUE_ROW(restore_survey, has_latest),
-	JSON_VALUE_ROW(restore_survey, is_damaged),
-	JSON_VALUE_ROW(restore_survey, commits_end),
-	JSON_VALUE_ROW(restore_survey, wal_end),
-	JSON_VALUE_ROW(restore_survey, can_rename),
-	JSON_VALUE_ROW(restore_survey, data_mb),
-	JSON_VALUE_ROW(restore_survey, wal_mb),
-	JSON_VALUE_ROW(restore_survey, free_mb),
-	JSON_VALUE_ROW(restore_survey, is_own_disk_short),
-	JSON_VALUE_ROW(restore_survey, is_other_disk_short),
-	JSON_VALUE_ROW(restore_survey, beside_mb),
-	JSON_VALUE_ROW(restore_survey, is_parent_apart),
-	JSON_VALUE_ROW(restore_survey, is_superseded),
-	JSON_VALUE_ROW(restore_survey, has_copy),
-	JSON_VALUE_ROW(restore_survey, has_directory),
-	JSON_VALUE_ROW(restore_survey, has_begun),
-	JSON_VALUE_ROW(restore_survey, is_copied_in),
-	JSON_VALUE_ROW(restore_survey, is_in_place),
-	JSON_VALUE_ROW(restore_survey, has_replaced),
-	JSON_VALUE_ROW(restore_survey, is_origin),
-	JSON_VALUE_ROW(restore_survey, restored_mb),
-};
-
-static const struct json_table survey_table =
-    JSON_TABLE(restore_survey, survey_rows);
-
 static void
 measure_in_child(const struct instance *instance, const void *argument,
     struct moment deadline, void *ret_room)
@@ -252,7 +224,7 @@ serve_survey(const void *arguments, struct json *data, struct why *why)
 		    strcmp(restore.mark.origin, restore.origin) == 0;
 		survey.restored_mb = room.mb;
 	}
-	envelope_add_members(data, &survey_table, &survey);
+	envelope_add_members(data, &restore_survey_table, &survey);
 	return true;
 }
 
@@ -260,7 +232,7 @@ const struct envelope_command restore_nodes_survey_command = {
 	.name = "restore-survey",
 	.timeout_s = 3 * MEASURE_MS / 1000 + 30,
 	.arguments = &restore_order_table,
-	.data = &survey_table,
+	.data = &restore_survey_table,
 	.serve = serve_survey,
 };
 
@@ -358,16 +330,6 @@ const struct envelope_command restore_nodes_keep_command = {
 	.serve = serve_keep,
 };
 
-static const struct json_row outcome_rows[] = {
-	JSON_VALUE_ROW(restore_outcome, last_commit),
-	JSON_VALUE_ROW(restore_outcome, missed),
-	JSON_VALUE_ROW(restore_outcome, mb_per_s),
-	JSON_VALUE_ROW(restore_outcome, damage),
-};
-
-static const struct json_table outcome_table =
-    JSON_TABLE(restore_outcome, outcome_rows);
-
 static bool
 serve_part(const void *arguments, struct json *data, struct why *why)
 {
@@ -375,7 +337,7 @@ serve_part(const void *arguments, struct json *data, struct why *why)
 
 	if (!restore_part_run(arguments, &outcome, why))
 		return false;
-	envelope_add_members(data, &outcome_table, &outcome);
+	envelope_add_members(data, &restore_outcome_table, &outcome);
 	return true;
 }
 
@@ -383,7 +345,7 @@ const struct envelope_command restore_part_command = {
 	.name = "restore-part",
 	.timeout_s = RESTORE_PART_S,
 	.arguments = &restore_order_table,
-	.data = &outcome_table,
+	.data = &restore_outcome_table,
 	.serve = serve_part,
 };
 

@@ -39,17 +39,6 @@ extern const struct envelope_command restore_nodes_survey_command;
 extern const struct envelope_command restore_nodes_keep_command;
 
 /*
- * The result of a recovery on another node, which the user sees before
- * confirming. A text that does not apply is "".
- */
-struct restore_outcome {
-	const char *last_commit;
-	const char *missed; /* why the target was not reached */
-	int64_t mb_per_s;
-	const char *damage; /* why the data has failed its check */
-};
-
-/*
  * Makes the node run the restore's steps before the user's confirmation, or, if
  * the request is confirmed, all steps until that node is the primary. The
  * result is valid until the next request to that node, and NULL after a

@@ -39,13 +39,6 @@ struct status_finding {
 	bool accepted;
 };
 
-struct status_warning {
-	const struct status_warning *next;
-	const char *id, *node;
-	const char *sentence, *remedy;
-	bool fault;
-};
-
 /* A standby, as reported by the server from which it streams. */
 struct status_standby {
 	const struct status_standby *next;
@@ -268,7 +261,6 @@ struct status_region {
 	bool leads, confirmed, leaving, other_answers;
 	struct status_side other;
 	int64_t lag_ms, lag_bytes, primary_seen_ms;
-	const struct status_warning *warnings;
 	struct {
 		bool lag_ms, lag_bytes;
 	} has;

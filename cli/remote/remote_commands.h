@@ -69,6 +69,27 @@ struct tolerate_state {
 	int64_t file_s, corosync_s, keeper_s;
 };
 
+/* Lists the clients of the node's server that run on the cluster's nodes. */
+extern const struct envelope_command local_sessions_command;
+extern const struct json_table sessions_request_table, sessions_reply_table;
+
+struct sessions_request {
+	const char *datadir, *gausshome;
+};
+
+struct sessions_reply {
+	const char *clients; /* "USER@ADDRESS, ..." */
+};
+
+/* Judges the node's watchdogs.  Since 0.9.0. */
+extern const struct envelope_command peer_watchdog_command;
+extern const struct json_table watchdog_reply_table;
+
+struct watchdog_reply {
+	bool exists;
+	const char *reason, *remedy;
+};
+
 /* Lists the node's kept copies. */
 extern const struct envelope_command copy_list_command;
 extern const struct json_table listed_copy_table, copy_reply_table;

@@ -9,8 +9,6 @@
 #include "cli/remote/remote.h"
 #include "cli/remote/remote_commands.h"
 #include "cli/settings/settings_reply.h"
-#include "cli/setup/adopt_observe.h"
-#include "cli/setup/peer_watchdog.h"
 #include "cli/terminal/language.h"
 #include "cli/tls/tls_files.h"
 #include "protocol/part_code.h"

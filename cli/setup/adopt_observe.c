@@ -13,6 +13,7 @@
 #include "cli/cluster/corosync_settings.h"
 #include "cli/items.h"
 #include "cli/remote/remote.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/setup/decide_resources.h"
 #include "cli/setup/vip_address.h"
 #include "cli/tool.h"
@@ -464,22 +465,6 @@ static const char clients_query[] =
     "select distinct host(client_addr), usename from pg_stat_activity"
     " where pid not in (select pid from pg_stat_get_wal_senders()) order by 1, 2";
 
-struct sessions_request {
-	const char *datadir, *gausshome;
-};
-
-struct sessions_reply {
-	const char *clients; /* "USER@ADDRESS, ..." */
-};
-
-static const struct json_row request_rows[] = {
-	JSON_VALUE_ROW(sessions_request, datadir),
-	JSON_VALUE_ROW(sessions_request, gausshome),
-};
-static const struct json_row reply_rows[] = {
-	JSON_VALUE_ROW(sessions_reply, clients),
-};
-
 struct client_search {
 	struct plan_host host;
 	char clients[256];
@@ -525,10 +510,8 @@ serve_sessions(const void *arguments, struct json *data, struct why *why)
 const struct envelope_command local_sessions_command = {
 	.name = "local-sessions",
 	.timeout_s = SEARCH_MS / 1000 + 2,
-	.arguments = &(const struct json_table)JSON_TABLE(
-	    sessions_request, request_rows),
-	.data =
-	    &(const struct json_table)JSON_TABLE(sessions_reply, reply_rows),
+	.arguments = &sessions_request_table,
+	.data = &sessions_reply_table,
 	.serve = serve_sessions,
 };
 

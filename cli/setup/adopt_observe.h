@@ -166,7 +166,4 @@ void adopt_observe_watchdogs(struct adopt_facts *facts);
  */
 void adopt_observe_sessions(struct adopt_facts *facts);
 
-/* The remote command that searches one node's server. */
-extern const struct envelope_command local_sessions_command;
-
 #endif

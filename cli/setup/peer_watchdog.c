@@ -2,6 +2,7 @@
 #include "cli/setup/peer_watchdog.h"
 
 #include "cli/remote/remote.h"
+#include "cli/remote/remote_commands.h"
 #include "cli/setup/pcsd.h"
 #include "fencing/tolerance.h"
 #include "lib/text.h"
@@ -71,19 +72,6 @@ decide_peer_watchdog(const char *node, const struct peer_watchdog *watchdog,
 		    node, watchdog->why.text);
 }
 
-struct watchdog_reply {
-	bool exists;
-	const char *reason, *remedy;
-};
-
-static const struct json_row reply_rows[] = {
-	JSON_VALUE_ROW(watchdog_reply, exists),
-	JSON_VALUE_ROW(watchdog_reply, reason),
-	JSON_VALUE_ROW(watchdog_reply, remedy),
-};
-static const struct json_table reply_table =
-    JSON_TABLE(watchdog_reply, reply_rows);
-
 static bool
 serve(const void *arguments, struct json *data, struct why *why)
 {
@@ -93,7 +81,7 @@ serve(const void *arguments, struct json *data, struct why *why)
 	(void)arguments, (void)why;
 	(void)watchdog_is_available(&verdict);
 	watchdog = peer_watchdog_of(&verdict);
-	envelope_add_members(data, &reply_table,
+	envelope_add_members(data, &watchdog_reply_table,
 	    &(struct watchdog_reply){ watchdog.exists == KNOWN_YES,
 		watchdog.why.text, watchdog.remedy });
 	return true;
@@ -101,7 +89,7 @@ serve(const void *arguments, struct json *data, struct why *why)
 
 const struct envelope_command peer_watchdog_command = { .name = "watchdog",
 	.timeout_s = 30,
-	.data = &reply_table,
+	.data = &watchdog_reply_table,
 	.serve = serve };
 
 static bool

@@ -11,8 +11,6 @@
 #include "cli/check/check_watchdog.h"
 #include "protocol/findings.h"
 
-struct envelope_command;
-
 /* All zeros if the node was not examined. */
 struct peer_watchdog {
 	enum known exists;
@@ -49,8 +47,5 @@ struct peer_watchdog decide_peer_watchdog_by_mark(
  */
 void decide_peer_watchdog(const char *node,
     const struct peer_watchdog *watchdog, struct findings *findings);
-
-/* The remote command of peer_watchdog_observe().  Since 0.9.0. */
-extern const struct envelope_command peer_watchdog_command;
 
 #endif

@@ -22,14 +22,6 @@
 #define UNFINISHED "next"
 #define TIMEOUT_S  30
 
-static const struct json_row rows[] = {
-	JSON_VALUE_ROW(tls_files, database),
-	JSON_VALUE_ROW(tls_files, owner),
-	JSON_VALUE_ROW(tls_files, server),
-	JSON_VALUE_ROW(tls_files, authority),
-};
-static const struct json_table table = JSON_TABLE(tls_files, rows);
-
 static bool
 name_directory(
     const char *database, char ret_path[TLS_PATH_MAX], struct why *why)
@@ -148,11 +140,11 @@ serve_write(const void *arguments, struct json *data, struct why *why)
 
 const struct envelope_command tls_files_read_command = { .name = "tls-read",
 	.timeout_s = TIMEOUT_S,
-	.arguments = &table,
-	.data = &table,
+	.arguments = &tls_files_table,
+	.data = &tls_files_table,
 	.serve = serve_read };
 
 const struct envelope_command tls_files_write_command = { .name = "tls-write",
 	.timeout_s = TIMEOUT_S,
-	.arguments = &table,
+	.arguments = &tls_files_table,
 	.serve = serve_write };

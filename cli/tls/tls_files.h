@@ -33,6 +33,7 @@ struct tls_files {
  */
 extern const struct envelope_command tls_files_read_command,
     tls_files_write_command;
+extern const struct json_table tls_files_table;
 
 /* Returns true if gaussha tls has given this node a certificate. */
 bool tls_files_exist(const char *database);
