@@ -53,18 +53,7 @@ struct searches {
 	bool has_failed;
 };
 
-/* Stores a function pointer by memcpy(), because C does not convert void * to
- * one. */
-static bool
-find_symbol(void *library, const char *name, void *ret_call)
-{
-	void *found = dlsym(library, name);
-
-	memcpy(ret_call, &found, sizeof(found));
-	return found != NULL;
-}
-
-#define FIND(function) &&find_symbol(library, #function, &libxml.function)
+#define FIND(function) &&(libxml.function = dlsym(library, #function)) != NULL
 
 static bool
 load_library(void)

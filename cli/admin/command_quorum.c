@@ -223,16 +223,14 @@ describe_confirmation(
 static bool
 is_active(struct why *why)
 {
-	struct keeper_status status;
-	bool all;
+	SCOPED_STATUS status = { 0 };
 
 	if (!inquiry_status("", &status, why))
 		return false;
-	all = status.databases != NULL;
 	EACH_ELEMENT (database, status.databases)
-		all &= database->view.active;
-	keeper_status_free(&status);
-	return all;
+		if (!database->view.active)
+			return false;
+	return status.databases != NULL;
 }
 
 static bool
@@ -567,7 +565,7 @@ print_device_status(const struct arguments *arguments)
 {
 	const bool runs = proc_daemon_runs(SERVICE, PRIVILEGE_USER);
 	char address[CONFIG_VALUE_MAX];
-	struct keeper_status status;
+	SCOPED_STATUS status = { 0 };
 	struct why why;
 
 	(void)arguments;
@@ -593,11 +591,9 @@ print_device_status(const struct arguments *arguments)
 	fputs(tool.output, stdout);
 	/* The keeper warns if another host uses the address of a missing node.
 	 */
-	if (inquiry_status("", &status, &why)) {
-		if (status.foreign_answer[0] != '\0')
-			output_line(stdout, status.foreign_answer);
-		keeper_status_free(&status);
-	}
+	if (inquiry_status("", &status, &why) &&
+	    status.foreign_answer[0] != '\0')
+		output_line(stdout, status.foreign_answer);
 	return runs ? 0 : 1;
 }
 

@@ -92,7 +92,7 @@ observe(void *context, struct why *why)
 	struct start_stop_facts *facts = context;
 	const struct status_database *database;
 	const struct cib_database *resource;
-	struct keeper_status status;
+	SCOPED_STATUS status = { 0 };
 
 	check_observe_cluster(&cluster);
 	if (!cluster.is_there)
@@ -116,7 +116,6 @@ observe(void *context, struct why *why)
 	    status_lookup_database(&status, resource->name, &facts->waiting);
 	if (database != NULL)
 		read_nodes(database, facts);
-	keeper_status_free(&status);
 	return true;
 }
 

@@ -131,7 +131,7 @@ serve_part(const void *arguments, struct json *data, struct why *why)
 	const struct tolerate_request *request = arguments;
 	const char *verb = request->verb;
 	unsigned seconds = (unsigned)request->seconds;
-	struct keeper_status status;
+	SCOPED_STATUS status = { 0 };
 
 	if (!items_have("show try write", verb) ||
 	    request->seconds < TOLERANCE_MIN_S ||
@@ -151,7 +151,6 @@ serve_part(const void *arguments, struct json *data, struct why *why)
 	envelope_add_members(data, &tolerate_state_table,
 	    &(struct tolerate_state){ facts.corosync.file_complete_s,
 		facts.corosync.complete_s, status.tolerance_s });
-	keeper_status_free(&status);
 	return true;
 }
 

@@ -74,7 +74,7 @@ static bool
 search_database(void *context, const char *const columns[])
 {
 	struct table_search *search = context;
-	struct session *session;
+	SCOPED_SESSION *session = NULL;
 	struct why why;
 
 	if (columns[0] == NULL)
@@ -87,7 +87,6 @@ search_database(void *context, const char *const columns[])
 	    search->failure.text[0] == '\0')
 		why_set(&search->failure, "in the database %.64s: %.300s",
 		    columns[0], why.text);
-	session_close(session);
 	return true;
 }
 
@@ -96,9 +95,7 @@ search_server(const char *name, struct table_search *search, struct why *why)
 {
 	static struct cib cib;
 	const struct cib_database *resource;
-	enum session_failure failure;
-	struct session *session;
-	bool ok;
+	SCOPED_SESSION *session = NULL;
 
 	resource = cib_query_database(name, &cib, why);
 	if (resource == NULL ||
@@ -108,13 +105,10 @@ search_server(const char *name, struct table_search *search, struct why *why)
 	 */
 	if (!unlogged_files_exist(&search->instance))
 		return true;
-	session =
-	    session_open(&search->instance, search->deadline, &failure, why);
-	ok = session != NULL &&
-	     session_ask(session, search->deadline, databases_query, 1,
-		 search_database, search, why);
-	session_close(session);
-	return ok;
+	session = session_open(&search->instance, search->deadline, NULL, why);
+	return session != NULL &&
+	       session_ask(session, search->deadline, databases_query, 1,
+		   search_database, search, why);
 }
 
 static bool

@@ -76,16 +76,13 @@ observe_server(const struct instance *instance, struct check_database *database)
 	    " and (setrole != 0 or setdatabase != 0)"
 	    " order by 1";
 	struct moment deadline = moment_in(ANSWER_MS);
-	enum session_failure failure;
-	struct session *session =
-	    session_open(instance, deadline, &failure, NULL);
+	SCOPED_SESSION *session = session_open(instance, deadline, NULL, NULL);
 
 	if (session != NULL && session_ask(session, deadline,
 				   "select name, setting from pg_settings", 2,
 				   add_running, &database->settings, NULL))
 		(void)session_ask(
 		    session, deadline, sql, 2, add_level, database, NULL);
-	session_close(session);
 }
 
 #define GS_CTL_MS 10000

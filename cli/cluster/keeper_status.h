@@ -378,4 +378,8 @@ struct finding keeper_status_finding(const struct status_finding *listed);
 
 extern const struct json_table keeper_status_table, keeper_history_table;
 
+/* A status that is freed when its block is left; it must start as { 0 }. */
+#define SCOPED_STATUS                                                          \
+	__attribute__((cleanup(keeper_status_free))) struct keeper_status
+
 #endif

@@ -205,10 +205,9 @@ query_server(struct adopt_facts *facts)
 {
 	struct moment deadline = moment_in(ANSWER_MS);
 	struct sender senders[SENDERS_MAX];
-	enum session_failure failure;
 	unsigned nsenders = 0;
 	struct session *session =
-	    session_open(&facts->instance, deadline, &failure, &facts->silence);
+	    session_open(&facts->instance, deadline, NULL, &facts->silence);
 
 	if (session == NULL)
 		return;
@@ -491,7 +490,6 @@ serve_sessions(const void *arguments, struct json *data, struct why *why)
 	struct moment deadline = moment_in(SEARCH_MS);
 	static struct client_search search;
 	static struct instance instance;
-	enum session_failure failure;
 	struct session *session;
 	bool ok;
 
@@ -499,7 +497,7 @@ serve_sessions(const void *arguments, struct json *data, struct why *why)
 		&instance, why) != OCF_SUCCESS)
 		return false;
 	plan_host_read_cluster(&search.host);
-	session = session_open(&instance, deadline, &failure, why);
+	session = session_open(&instance, deadline, NULL, why);
 	ok = session != NULL && session_ask(session, deadline, clients_query, 2,
 				    add_client, &search, why);
 	session_close(session);

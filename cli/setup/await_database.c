@@ -117,14 +117,12 @@ poll_database(void *context, struct why *why)
 {
 	struct database_wait *wait = context;
 	struct awaited_state *now = &wait->state;
-	struct keeper_status status;
+	SCOPED_STATUS status = { 0 };
 	struct why reason;
 
 	*now = (struct awaited_state){ .is_reached = false };
-	if (inquiry_status(wait->name, &status, &now->missing)) {
+	if (inquiry_status(wait->name, &status, &now->missing))
 		wait->reader(wait->context, status.databases, now);
-		keeper_status_free(&status);
-	}
 	if (now->stopped[0] != '\0' &&
 	    pacemaker_find_exit_reason(wait->name, now->stopped, &reason)) {
 		now->needs_repair = true;

@@ -83,15 +83,11 @@ plan_addresses(const struct cib *cib, const struct cib_database *database,
 static bool
 is_unknown(const char *name)
 {
-	struct keeper_status status;
+	SCOPED_STATUS status = { 0 };
 	struct why why;
-	bool is;
 
-	if (!inquiry_status("", &status, &why))
-		return false;
-	is = status_lookup_database(&status, name, &why) == NULL;
-	keeper_status_free(&status);
-	return is;
+	return inquiry_status("", &status, &why) &&
+	       status_lookup_database(&status, name, &why) == NULL;
 }
 
 /* Repeats the request until the keeper accepts it.  The other nodes' keepers
@@ -183,7 +179,7 @@ has_left_trace(const char *operand)
 static bool
 find_deleted(struct resource_release *it, struct why *why)
 {
-	struct keeper_status status;
+	SCOPED_STATUS status = { 0 };
 	unsigned n = 0;
 
 	if (!inquiry_status("", &status, why))
@@ -195,7 +191,6 @@ find_deleted(struct resource_release *it, struct why *why)
 			TEXT_COPY(it->name, database->name);
 			n++;
 		}
-	keeper_status_free(&status);
 	return n <= 1 || why_fail(why, SEVERAL);
 }
 
@@ -389,7 +384,7 @@ poll_takeover(void *name, struct why *why)
 		.timeout_ms = TAKEOVER_MS };
 	const struct status_database *database;
 	const struct status_node *primary;
-	struct keeper_status status;
+	SCOPED_STATUS status = { 0 };
 
 	if (!inquiry_status(name, &status, why))
 		return step;
@@ -400,7 +395,6 @@ poll_takeover(void *name, struct why *why)
 		primary->id != status.node))
 		step.verdict = DRIVER_DONE;
 	why_set(why, "%s", database == NULL ? "" : database->promotion.why);
-	keeper_status_free(&status);
 	return step;
 }
 

@@ -28,9 +28,7 @@ struct host {
 	const char *name; /* of the cluster's node, or else of the section */
 };
 
-#define EACH_HOST(each, it)                                                    \
-	for (const struct host *(each) = (it)->hosts;                          \
-	     (each) < (it)->hosts + (it)->nhosts; (each)++)
+#define EACH_HOST(each, it) EACH_OF (each, (it)->hosts, (it)->nhosts)
 
 /* A node.conf that is being converted into a plan. */
 struct conversion {

@@ -79,15 +79,6 @@ static struct {
 	bool has_lost;
 } holder;
 
-static bool
-find_symbol(void *library, const char *name, void *ret_function)
-{
-	void *symbol = dlsym(library, name);
-
-	memcpy(ret_function, &symbol, sizeof(symbol));
-	return symbol != NULL;
-}
-
 /* Loads libnftables, which is missing if nft is not installed. The library's
  * error messages are suppressed, because they are normal on an old system. */
 static bool
@@ -97,10 +88,12 @@ open_library(struct nftables *ret_nftables)
 	void *(*make)(uint32_t flags);
 	int (*buffer_error)(void *context);
 
-	if (library == NULL || !find_symbol(library, "nft_ctx_new", &make) ||
-	    !find_symbol(library, "nft_ctx_buffer_error", &buffer_error) ||
-	    !find_symbol(
-		library, "nft_run_cmd_from_buffer", &ret_nftables->run))
+	if (library == NULL)
+		return false;
+	make = dlsym(library, "nft_ctx_new");
+	buffer_error = dlsym(library, "nft_ctx_buffer_error");
+	ret_nftables->run = dlsym(library, "nft_run_cmd_from_buffer");
+	if (make == NULL || buffer_error == NULL || ret_nftables->run == NULL)
 		return false;
 	ret_nftables->context = make(0);
 	return ret_nftables->context != NULL &&
