@@ -48,8 +48,7 @@ backup_properties_query(const char *database, const char *node,
 	const struct xpath_element *document = NULL;
 
 	*ret_properties = (struct backup_properties){ 0 };
-	if (cib_query("crm_config", moment_after(moment_now(), TOOL_MS),
-		&answer, why))
+	if (cib_query("crm_config", moment_in(TOOL_MS), &answer, why))
 		document = xpath_read(answer.text, answer.size, why);
 	if (document == NULL) {
 		why_prefix(why, "Pacemaker's configuration cannot be read");

@@ -300,8 +300,7 @@ backup_events_list(const struct arguments *arguments)
 	g_autoptr(BackupSession) session =
 	    backup_session_follow(&search.restore.present);
 	if (session != NULL)
-		(void)session_ask(session,
-		    moment_after(moment_now(), BACKUP_QUERY_MS),
+		(void)session_ask(session, moment_in(BACKUP_QUERY_MS),
 		    "select oid, datname from pg_database", 2, note_database,
 		    search.databases, NULL);
 	if (arguments->json) {

@@ -11,6 +11,7 @@
 #include "backup/backup_host.h"
 #include "cli/terminal/output.h"
 #include "gauss/wal/wal_records.h"
+#include "lib/array.h"
 
 /*
  * A file's header, and that of its first record, which has a checksum and the
@@ -49,13 +50,10 @@ backup_gap_verify(const struct instance *owner, const char *directory,
 	g_autoptr(GPtrArray) files = g_ptr_array_new();
 	int64_t left = ((int64_t)limit_mb << 20) / WAL_PAGE_BYTES;
 
-	for (size_t i = 0; i < archive->n; i++) {
-		struct archived_file *file = &archive->files[i];
-
+	EACH_OF (file, archive->files, archive->n)
 		if (file->time != 0 && !file->is_damaged &&
 		    strlen(file->name) == WAL_ARCHIVE_NAME_MAX - 1)
 			g_ptr_array_add(files, file);
-	}
 	g_ptr_array_sort(files, compare_newest_first);
 	for (unsigned i = 0; i < files->len && left > 0; i++) {
 		struct archived_file *file = files->pdata[i];
@@ -170,9 +168,7 @@ backup_gap_fill(
 	    !wal_archived_read_from(owner, archive, first, &listed))
 		return false;
 	backup_gap_verify(owner, archive, verify_mb, &listed);
-	for (size_t i = 0; i < listed.n; i++) {
-		const struct archived_file *file = &listed.files[i];
-
+	EACH_OF (file, listed.files, listed.n) {
 		if (wanted.bytes == 0)
 			wanted = file->begin;
 		if (file->begin.bytes == 0 || file->is_damaged)

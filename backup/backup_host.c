@@ -112,7 +112,7 @@ backup_system_run(
 		.directory = "/",
 		.uid = owner->uid,
 		.gid = owner->gid,
-		.deadline = moment_after(moment_now(), BACKUP_LONG_MS) };
+		.deadline = moment_in(BACKUP_LONG_MS) };
 
 	return run(&tool, why);
 }
@@ -131,8 +131,7 @@ backup_lower_priority(int nice, int oom_score)
 BackupSession *
 backup_session_open(const struct instance *owner, struct why *why)
 {
-	return session_open(
-	    owner, moment_after(moment_now(), BACKUP_QUERY_MS), NULL, why);
+	return session_open(owner, moment_in(BACKUP_QUERY_MS), NULL, why);
 }
 
 BackupSession *

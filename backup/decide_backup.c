@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "backup/decide_span.h"
+#include "lib/array.h"
 #include "lib/fnv1a.h"
 #include "lib/text.h"
 #include "lib/translate.h"
@@ -159,11 +160,11 @@ disproven_s(const struct backup_facts *facts)
 {
 	const struct backup *last = NULL, *before = NULL;
 
-	for (size_t i = 0; i < facts->catalog.n; i++) {
-		if (!was_made(facts, &facts->catalog.backups[i]))
+	EACH_OF (backup, facts->catalog.backups, facts->catalog.n) {
+		if (!was_made(facts, backup))
 			continue;
 		before = last;
-		last = &facts->catalog.backups[i];
+		last = backup;
 	}
 	if (last == NULL || last->proof.verdict != BACKUP_DISPROVEN ||
 	    (before != NULL && before->proof.verdict == BACKUP_DISPROVEN))
@@ -246,8 +247,7 @@ last_break_s(const struct backup_facts *facts)
 	int64_t break_s = history_since_s(facts);
 	bool was_other = false;
 
-	for (size_t i = 0; i < facts->catalog.n; i++) {
-		const struct backup *backup = &facts->catalog.backups[i];
+	EACH_OF (backup, facts->catalog.backups, facts->catalog.n) {
 		const bool is_other =
 		    !backup_suits_release(backup, facts->release);
 
@@ -319,13 +319,10 @@ kept_since_s(const struct backup_facts *facts)
 	if (event_since(facts, decide_backup_newest(facts)) !=
 	    BACKUP_EVENT_NONE)
 		return 0;
-	for (size_t i = 0; i < facts->catalog.n; i++) {
-		const struct backup *backup = &facts->catalog.backups[i];
-
+	EACH_OF (backup, facts->catalog.backups, facts->catalog.n)
 		if (counts_as_full(facts, backup) &&
 		    outlasts_break(facts, backup, break_s))
 			since_s = MIN(since_s, backup->start_s);
-	}
 	return since_s;
 }
 
@@ -390,9 +387,7 @@ decide_backup_oldest_wal(
 	if (newest == NULL || event_since(facts, newest) != BACKUP_EVENT_NONE)
 		return oldest;
 	oldest = newest->start_lsn;
-	for (size_t i = 0; i < facts->catalog.n; i++) {
-		const struct backup *backup = &facts->catalog.backups[i];
-
+	EACH_OF (backup, facts->catalog.backups, facts->catalog.n) {
 		if (backup->start_lsn.bytes != 0)
 			oldest.bytes =
 			    MIN(oldest.bytes, backup->start_lsn.bytes);
@@ -505,9 +500,7 @@ read_verdicts(
 	const struct backup_proof *last = NULL;
 
 	state->proven_s = 0;
-	for (size_t i = 0; i < catalog->n; i++) {
-		const struct backup *backup = &catalog->backups[i];
-
+	EACH_OF (backup, catalog->backups, catalog->n) {
 		if (backup->proof.verdict != BACKUP_UNPROVEN)
 			last = &backup->proof;
 		if (backup->proof.verdict == BACKUP_PROVEN &&

@@ -6,6 +6,7 @@
 
 #include "backup/backup_catalog.h"
 #include "backup/wal_ends.h"
+#include "lib/array.h"
 
 #define NEVER INT64_MAX
 
@@ -130,9 +131,7 @@ history_end(const struct choice_facts *facts)
 		return NEVER;
 	if (memo->restore_s == restore_s)
 		return memo->end_s;
-	for (size_t i = 0; i < facts->archive->n; i++) {
-		const struct archived_file *file = &facts->archive->files[i];
-
+	EACH_OF (file, facts->archive->files, facts->archive->n) {
 		if (file->begin.bytes != 0 && file->time <= restore_s)
 			end_s = MAX(end_s, file->time);
 		if (file->begin.bytes == 0 && file->time == restore_s) {
@@ -160,14 +159,11 @@ end_after(const struct choice_facts *facts, const struct backup *backup)
 	if (facts->ends == NULL)
 		return end;
 	end.reach_s = 0;
-	for (size_t i = 0; i < facts->ends->n; i++) {
-		const struct wal_end *one = &facts->ends->ends[i];
-
+	EACH_OF (one, facts->ends->ends, facts->ends->n)
 		if (one->before_s == before_s &&
 		    lsn_cmp(one->first, wanted) <= 0 &&
 		    lsn_cmp(wanted, one->last) <= 0)
 			end = *one;
-	}
 	if (before_s == 0 && !end.has_gap)
 		end.reach_s = NEVER;
 	return end;
@@ -229,10 +225,9 @@ is_usable(const struct choice_facts *facts, const struct backup *backup,
 static bool
 has_backup_before(const struct choice_facts *facts, time_t end_s)
 {
-	for (size_t i = 0; i < facts->catalog->n; i++)
-		if (facts->catalog->backups[i].recovery_s < end_s &&
-		    is_usable(facts, &facts->catalog->backups[i],
-			BACKUP_PROBLEM_PROOF))
+	EACH_OF (backup, facts->catalog->backups, facts->catalog->n)
+		if (backup->recovery_s < end_s &&
+		    is_usable(facts, backup, BACKUP_PROBLEM_PROOF))
 			return true;
 	return false;
 }
@@ -444,8 +439,8 @@ decide_span_archived(const struct archived_wal *archive)
 {
 	time_t last_s = 0;
 
-	for (size_t i = 0; i < archive->n; i++)
-		if (archive->files[i].begin.bytes != 0)
-			last_s = MAX(last_s, archive->files[i].time);
+	EACH_OF (file, archive->files, archive->n)
+		if (file->begin.bytes != 0)
+			last_s = MAX(last_s, file->time);
 	return last_s;
 }

@@ -61,8 +61,7 @@ run_step(const char *const argv[], struct why *why)
 	static struct run tool;
 
 	(void)fflush(stdout);
-	return tool_run_into(
-	    argv, moment_after(moment_now(), STEP_MS), &tool, NULL, 0, why);
+	return tool_run_into(argv, moment_in(STEP_MS), &tool, NULL, 0, why);
 }
 
 static const char *

@@ -6,6 +6,7 @@
 
 #include "gauss/decide_room.h"
 #include "gauss/wal/wal_files.h"
+#include "lib/array.h"
 #include "lib/why.h"
 
 /* Ranks node i as the node on which the restore continues; the highest rank
@@ -71,8 +72,8 @@ find_needed_mb(const struct restore_plan *plan)
 		return host->data_mb;
 	if (plan->is_recovered && host->restored_mb != 0)
 		return host->restored_mb;
-	for (unsigned i = 0; i < plan->n; i++)
-		present_mb = MAX(present_mb, plan->members[i].survey.data_mb);
+	EACH_OF (member, plan->members, plan->n)
+		present_mb = MAX(present_mb, member->survey.data_mb);
 	mb = MAX(amounts->backup_mb, host->restored_mb);
 	return MAX(mb, MIN(mb + amounts->replay_mb, present_mb));
 }
@@ -277,9 +278,8 @@ static bool
 is_kept_elsewhere(
     const struct restore_plan *plan, const struct restore_survey *node)
 {
-	for (unsigned i = 0; i < plan->n; i++)
-		if (keeps_data(plan->members[i].fate) &&
-		    covers(&plan->members[i].survey, node))
+	EACH_OF (member, plan->members, plan->n)
+		if (keeps_data(member->fate) && covers(&member->survey, node))
 			return true;
 	return false;
 }
@@ -293,9 +293,7 @@ spares_last_copy(struct restore_plan *plan, struct why *why)
 {
 	if (plan->members[plan->host].fate == FATE_RESTORED)
 		return true;
-	for (unsigned i = 0; i < plan->n; i++) {
-		const struct restore_member *member = &plan->members[i];
-
+	EACH_OF (member, plan->members, plan->n) {
 		if (member->fate != FATE_DELETED ||
 		    member->survey.is_superseded ||
 		    is_kept_elsewhere(plan, &member->survey))

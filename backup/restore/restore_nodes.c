@@ -33,8 +33,7 @@ measure(const struct instance *instance, struct data_room *ret_room,
     struct why *why)
 {
 	return owner_call(instance, measure_in_child, NULL,
-		   moment_after(moment_now(), MEASURE_MS), ret_room,
-		   sizeof(*ret_room)) ||
+		   moment_in(MEASURE_MS), ret_room, sizeof(*ret_room)) ||
 	       why_fail(why, "the files in %.300s cannot be measured",
 		   instance->datadir);
 }
@@ -99,7 +98,7 @@ read_wal_in_child(const struct instance *instance, const void *position,
 static bool
 survey_wal(const struct instance *present, struct restore_survey *survey)
 {
-	const struct moment deadline = moment_after(moment_now(), MEASURE_MS);
+	const struct moment deadline = moment_in(MEASURE_MS);
 	struct restore_survey found;
 	struct control control;
 

@@ -15,6 +15,8 @@
 #include "gauss/defect.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/markers/last_run.h"
+#include "lib/array.h"
+#include "lib/text.h"
 
 #define NAME_MS 5000
 /* The path is written into postgresql.conf, and gs_ctl passes it to a shell. */
@@ -133,14 +135,11 @@ is_of_other(const struct restore *restore)
 {
 	char path[PATH_MAX];
 
-	for (unsigned i = 0; i < cluster.cib.ndatabases; i++) {
-		const struct cib_database *other = &cluster.cib.databases[i];
-
+	EACH_OF (other, cluster.cib.databases, cluster.cib.ndatabases)
 		if (strcmp(other->name, restore->resource.name) != 0 &&
 		    resolve(&restore->present, other->datadir, path) &&
 		    strcmp(path, restore->restored.datadir) == 0)
 			return true;
-	}
 	return false;
 }
 
@@ -166,8 +165,7 @@ find_path(struct restore *restore, char ret_path[PATH_MAX], struct why *why)
 	char parent[PATH_MAX];
 
 	restore->facts.is_own = order->is_trial || order->directory[0] == '\0';
-	snprintf(
-	    parent, sizeof(parent), "%.*s", (int)(name - datadir), datadir);
+	TEXT_FORMAT(parent, "%.*s", (int)(name - datadir), datadir);
 	if (order->directory[0] != '\0' &&
 	    (!resolve(&restore->present, order->directory,
 		 order->is_trial ? parent : ret_path) ||
@@ -253,8 +251,7 @@ find_restored(struct restore *restore, struct why *why)
 		return false;
 	restore->restored = restore->present;
 	strcpy(restore->restored.datadir, path);
-	snprintf(restore->origin, sizeof(restore->origin), "%s:%s",
-	    restore->node, path);
+	TEXT_FORMAT(restore->origin, "%s:%s", restore->node, path);
 	facts->exists = owner_file_exists(&restore->present, path);
 	facts->is_in_place = strcmp(path, facts->datadir) == 0;
 	facts->is_beside = kept_directory_is_beside(path, facts->datadir);
@@ -305,8 +302,7 @@ restore_observe(const struct restore_order *order, struct restore *ret_restore,
 	facts->directory = ret_restore->restored.datadir;
 	facts->datadir = ret_restore->present.datadir;
 	facts->obstacle = ret_restore->obstacle.text;
-	if (!pacemaker_node_name(
-		ret_restore->node, moment_after(moment_now(), NAME_MS), why) ||
+	if (!pacemaker_node_name(ret_restore->node, moment_in(NAME_MS), why) ||
 	    !selection_open(order->database, &selection, why))
 		return false;
 	read_status(selection.database, ret_restore);

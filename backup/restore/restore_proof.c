@@ -192,8 +192,7 @@ find_alarm(struct restore *restore, struct moment deadline, struct why *why)
 	    !spares_memory(0, why))
 		return PROOF_NO_ROOM;
 	why_set(why, "it has exceeded its time limit");
-	return moment_left_ms(deadline, moment_now()) == 0 ? PROOF_NOT_TRIED
-							   : PROOF_PASSED;
+	return moment_has_passed(deadline) ? PROOF_NOT_TRIED : PROOF_PASSED;
 }
 
 /*
@@ -258,9 +257,9 @@ end_watch(int fd, enum proof_outcome outcome, struct why *why)
 	bool has_alarm;
 
 	(void)shutdown(fd, SHUT_WR);
-	has_alarm = child_receive(&watcher, moment_after(moment_now(), END_MS),
-			&alarm, sizeof(alarm)) &&
-		    alarm.outcome != PROOF_PASSED;
+	has_alarm =
+	    child_receive(&watcher, moment_in(END_MS), &alarm, sizeof(alarm)) &&
+	    alarm.outcome != PROOF_PASSED;
 	close(fd);
 	if (!has_alarm || outcome == PROOF_PASSED)
 		return outcome;
@@ -428,9 +427,8 @@ examine_watched(struct proof *proof, struct why *why)
 	    !spares_disk(restore, parent, bytes >> 20, why) ||
 	    !spares_memory(decide_proof_server_mb(mot_bytes), why))
 		return PROOF_NO_ROOM;
-	proof->deadline = moment_after(moment_now(),
-	    decide_proof_limit_ms(
-		bytes + ((uint64_t)restore->source.replay_mb << 20)));
+	proof->deadline = moment_in(decide_proof_limit_ms(
+	    bytes + ((uint64_t)restore->source.replay_mb << 20)));
 	fd = begin_watch(restore, proof->deadline, proof->turn_fd, why);
 	if (fd < 0)
 		return PROOF_NOT_TRIED;

@@ -69,8 +69,8 @@ restore_recovery_examine(const struct instance *instance, struct why *why)
 	};
 	struct control control;
 
-	if (!shutdown_control_read(instance,
-		moment_after(moment_now(), CONTROL_MS), &control, why))
+	if (!shutdown_control_read(
+		instance, moment_in(CONTROL_MS), &control, why))
 		return RECOVERY_REFUSED;
 	facts.state = control.state;
 	return decide_restore_recovery(&facts, why);
@@ -395,8 +395,7 @@ has_recovered(const struct instance *instance)
 	struct session_value row;
 
 	return session != NULL &&
-	       session_ask_value(session,
-		   moment_after(moment_now(), BACKUP_QUERY_MS),
+	       session_ask_value(session, moment_in(BACKUP_QUERY_MS),
 		   "select 1 where not pg_is_in_recovery()", &row, NULL) &&
 	       row.text[0] != '\0';
 }

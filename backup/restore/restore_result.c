@@ -12,6 +12,7 @@
 #include "backup/restore/restore_steps.h"
 #include "cli/terminal/output.h"
 #include "cli/times.h"
+#include "lib/text.h"
 
 #define ADDED   " # by gaussha restore\n"
 #define NEVER   "recovery_target_time = '9999-01-01 00:00:00+00'" ADDED
@@ -101,9 +102,8 @@ restore_target_parse(char *text, struct restore_target *ret_target)
 		ret_target->exact_us--;
 	for (unsigned i = TIME; i <= NAME && ret_target->text[0] == '\0'; i++)
 		if (settings[i].found)
-			snprintf(ret_target->text, sizeof(ret_target->text),
-			    "%.32s '%.100s'", settings[i].name,
-			    settings[i].value);
+			TEXT_FORMAT(ret_target->text, "%.32s '%.100s'",
+			    settings[i].name, settings[i].value);
 }
 
 /* openGauss runs the command without a shell, so gaussha-archive gets the
@@ -119,11 +119,10 @@ add_command(const struct restore_target *target, time_t restore_s, bool is_cut,
 	    !wal_archived_directory(target->command, directory))
 		return true;
 	if (is_cut)
-		snprintf(command, sizeof(command),
-		    "%s/gaussha-archive --listed %s/%%f %%p", dirname(helper),
-		    directory);
+		TEXT_FORMAT(command, "%s/gaussha-archive --listed %s/%%f %%p",
+		    dirname(helper), directory);
 	else
-		snprintf(command, sizeof(command),
+		TEXT_FORMAT(command,
 		    "%s/gaussha-archive --before %lld %s/%%f %%p %s",
 		    dirname(helper), (long long)restore_s, directory,
 		    target->command);
@@ -164,8 +163,7 @@ parse_error(const char *line, struct recovery_log *log)
 	 */
 	if (error == NULL || strstr(error, "the database system is") != NULL)
 		return;
-	snprintf(log->error, sizeof(log->error), "%.*s",
-	    (int)strcspn(error, "\n"), error);
+	TEXT_FORMAT(log->error, "%.*s", (int)strcspn(error, "\n"), error);
 	if (strstr(error, "out of memory") != NULL ||
 	    strstr(error, "memory is temporarily") != NULL)
 		log->cause = LOG_NO_MEMORY;
@@ -218,7 +216,7 @@ restore_result_parse_line(const char *line, struct recovery_log *log)
 	if (stop != NULL && (stop = text_after(stop, ", time ")) != NULL)
 		log->stop_s = restore_target_parse_time(stop);
 	if (last != NULL)
-		snprintf(log->last_commit, sizeof(log->last_commit), "%.*s",
+		TEXT_FORMAT(log->last_commit, "%.*s",
 		    (int)strspn(last, "0123456789-+:. "), last);
 }
 

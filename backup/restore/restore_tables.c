@@ -400,8 +400,7 @@ export_table(struct recovered_table *table, struct session *session,
 		if (session_execute(session, late(), sql, why))
 			return true;
 	}
-	why_prefix(why, "%s cannot be read", name);
-	return false;
+	return why_fail_in(why, "%s cannot be read", name);
 }
 
 /* The load writes each table once more, and its WAL. */
@@ -437,8 +436,8 @@ load_tables(
 	}
 	if (!ok || session_execute(session, late(), "commit", why))
 		return ok;
-	why_prefix(why, "it is unknown whether the tables were committed");
-	return false;
+	return why_fail_in(
+	    why, "it is unknown whether the tables were committed");
 }
 
 static bool

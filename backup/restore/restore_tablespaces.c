@@ -10,6 +10,7 @@
 #include "gauss/files/tablespaces.h"
 #include "gauss/markers/last_run.h"
 #include "gauss/settings/conf_file.h"
+#include "lib/array.h"
 
 /* gs_probackup cannot handle paths longer than this. */
 #define TARGET_MAX 1024
@@ -40,8 +41,8 @@ restore_tablespaces_read(const struct restore *restore, struct why *why)
 	layout.n = all->len;
 	layout.tablespaces = (void *)all->data;
 	layout.bytes = (uint64_t)backup->restored_bytes;
-	for (size_t i = 0; i < layout.contents.n; i++)
-		layout.bytes += layout.contents.externals[i].bytes;
+	EACH_OF (external, layout.contents.externals, layout.contents.n)
+		layout.bytes += external->bytes;
 	return &layout;
 }
 
@@ -106,8 +107,7 @@ find_external_target(const struct restore *restore,
 {
 	const char *external = layout->contents.externals[i].path;
 
-	for (size_t j = 0; j < layout->n; j++) {
-		const struct backup_tablespace *one = &layout->tablespaces[j];
+	EACH_OF (one, layout->tablespaces, layout->n) {
 		g_autofree char *target = find_target(restore, one);
 
 		if (strcmp(one->external, external) == 0)
@@ -135,8 +135,7 @@ add_options(const struct restore *restore, const struct restore_layout *layout,
 {
 	bool needs_externals = false;
 
-	for (size_t i = 0; i < layout->n; i++) {
-		const struct backup_tablespace *one = &layout->tablespaces[i];
+	EACH_OF (one, layout->tablespaces, layout->n) {
 		g_autofree char *target = find_target(restore, one);
 
 		needs_externals |= one->external[0] != '\0';

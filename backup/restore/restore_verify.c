@@ -181,7 +181,7 @@ open_database(const struct instance *server, const char *name, struct why *why)
 	static const char *const optional[] = { "set session_timeout = 0",
 		"set lockwait_timeout = 5000",
 		"set dolphin.sql_mode = 'ansi_quotes'" };
-	const struct moment deadline = moment_after(moment_now(), LOGIN_MS);
+	const struct moment deadline = moment_in(LOGIN_MS);
 	g_autoptr(BackupSession) session = NULL;
 
 	session_first_login(server, name, deadline);
@@ -348,8 +348,7 @@ restore_verify_and_note(const struct restore *restore, struct why *why)
 	if (!backup_file_write(recovered, RESTORE_VERIFY_NOTE, note, why))
 		return false;
 	paused = translate_pause();
-	result = restore_verify(
-	    recovered, moment_after(moment_now(), BACKUP_LONG_MS), &reason);
+	result = restore_verify(recovered, moment_in(BACKUP_LONG_MS), &reason);
 	translate_resume(paused);
 	if (result == READ_SOUND)
 		return backup_file_remove(recovered, RESTORE_VERIFY_NOTE, why);

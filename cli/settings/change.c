@@ -12,6 +12,7 @@
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/hba.h"
 #include "gauss/wal/wal_files.h"
+#include "lib/array.h"
 #include "lib/text.h"
 #include "lib/why.h"
 
@@ -251,8 +252,7 @@ change_format(const struct change *change, char ret_text[CHANGE_TEXT_MAX])
 {
 	g_autoptr(GString) text = g_string_new("");
 
-	for (unsigned i = 0; i < change->n; i++) {
-		const struct change_item *item = &change->items[i];
+	EACH_OF (item, change->items, change->n) {
 		g_autofree char *operand =
 		    change_operand(item->name, item->value);
 		g_autofree char *escaped = g_uri_escape_string(
@@ -318,8 +318,7 @@ change_is_queued(const struct change *change, const char *queue)
 	g_auto(GStrv) lines = g_strsplit(queue, "\n", -1);
 	g_autofree struct change *queued = g_new(struct change, 1);
 
-	for (unsigned i = 0; i < change->n; i++) {
-		const struct change_item *item = &change->items[i];
+	EACH_OF (item, change->items, change->n) {
 		bool is_last = false;
 
 		for (char **line = lines; *line != NULL; line++) {
@@ -416,8 +415,7 @@ decide_change_rule(const struct change *change,
 bool
 decide_change_is_in_effect(const struct change *change, const char *conf)
 {
-	for (unsigned i = 0; i < change->n; i++) {
-		const struct change_item *item = &change->items[i];
+	EACH_OF (item, change->items, change->n) {
 		struct conf_setting setting = { .name = item->name };
 
 		conf_file_parse(conf, &setting, 1);

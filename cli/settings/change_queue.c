@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cli/settings/change_queue.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -89,8 +88,7 @@ change_queue_add(GString *batch, const char *database, uint32_t node,
 	char prefix[ATTRIBUTE_MAX], serial[48];
 
 	pacemaker_change_prefix(database, name, prefix);
-	snprintf(serial, sizeof(serial), "%lld-%d", (long long)time(NULL),
-	    (int)getpid());
+	TEXT_FORMAT(serial, "%lld-%d", (long long)time(NULL), (int)getpid());
 	g_string_append_printf(batch,
 	    "<node id=\"%u\"><instance_attributes id=\"nodes-%u\">"
 	    "<nvpair id=\"%s%s\" name=\"%s-change-%s\" value=\"%s\"/>"

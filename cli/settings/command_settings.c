@@ -25,6 +25,7 @@
 #include "cli/terminal/progress.h"
 #include "cli/terminal/result.h"
 #include "gauss/settings/setting_table.h"
+#include "lib/array.h"
 #include "lib/fnv1a.h"
 #include "lib/text.h"
 
@@ -128,8 +129,8 @@ find_defaults(struct rollout *rollout, struct why *why)
 		return true;
 	if (!settings_nodes_list(&rollout->nodes, why))
 		return false;
-	for (unsigned i = 0; i < change->n; i++)
-		if (!find_default(&rollout->nodes, &change->items[i], why))
+	EACH_OF (item, change->items, change->n)
+		if (!find_default(&rollout->nodes, item, why))
 			return false;
 	return true;
 }
@@ -209,10 +210,8 @@ observe(void *state, struct why *why)
 		ok = why_fail(why,
 		    "this node is not in a majority, so the change could get lost: start more nodes, or run it on another one");
 	if (!ok || !find_defaults(rollout, why) ||
-	    !try_everywhere(rollout, why)) {
-		why_prefix(why, UNCHANGED);
-		return false;
-	}
+	    !try_everywhere(rollout, why))
+		return why_fail_in(why, UNCHANGED);
 	for (unsigned i = 0; i < nodes->n; i++)
 		nodes->all[i].has_queued =
 		    change_is_queued(&rollout->change, nodes->all[i].queue);
@@ -243,8 +242,7 @@ is_possible(const struct rollout *rollout, struct why *why)
 static bool
 lacks_change(const struct settings_node *node, const struct change *change)
 {
-	for (unsigned i = 0; i < change->n; i++) {
-		const struct change_item *item = &change->items[i];
+	EACH_OF (item, change->items, change->n) {
 		const struct shown_setting *shown =
 		    settings_reply_shown(node->reply, item->name);
 
@@ -381,8 +379,8 @@ print_plan(const struct rollout *rollout)
 	const struct change *change = &rollout->change;
 	const char *rule = change->items[0].value;
 
-	for (unsigned i = 0; i < change->n; i++)
-		print_item(rollout, &change->items[i]);
+	EACH_OF (item, change->items, change->n)
+		print_item(rollout, item);
 	if (any.rivals[0] != '\0')
 		output_line_format(stdout,
 		    "Warning: the new rule does not apply to connections that match an earlier one: %s",
@@ -450,16 +448,15 @@ queue_change(struct rollout *rollout, struct why *why)
 	output_line(stdout,
 	    "# Queue the change for all nodes, in Pacemaker's configuration");
 	(void)fflush(stdout);
-	for (unsigned i = 0; i < nodes->n; i++) {
-		const struct settings_node *node = &nodes->all[i];
+	EACH_OF (node, nodes->all, nodes->n) {
 		const struct settings_node *source =
 		    node->timing == TIMING_NOW ? node : find_reference(nodes);
 
-		for (unsigned k = 0; k < change->n; k++) {
+		EACH_OF (item, change->items, change->n) {
 			const char *previous =
-			    find_previous(source->reply, &change->items[k]);
+			    find_previous(source->reply, item);
 
-			change->items[k].previous =
+			item->previous =
 			    fnv1a(previous == NULL ? "" : previous);
 		}
 		/* It fits, because the nodes were sent a text as long. */
@@ -567,8 +564,8 @@ add_node(struct json *json, const struct settings_node *node,
 	json_flag(json, "answered", node->reply->is_whole);
 	json_open(json, names->n > 0 ? "settings" : "rules",
 	    names->n > 0 ? '{' : '[');
-	for (unsigned i = 0; i < names->n; i++)
-		add_setting(json, node->reply, names->items[i].name);
+	EACH_OF (item, names->items, names->n)
+		add_setting(json, node->reply, item->name);
 	while (names->n == 0 && rules != NULL && hba_edit_next(&rules, rule))
 		json_text(json, NULL, rule);
 	json_close(json, names->n > 0 ? '}' : ']');
@@ -596,9 +593,9 @@ show(const struct arguments *arguments, const struct change *names)
 	for (unsigned i = 0; i < names->n; i++)
 		if (!settings_show_is_known(nodes, names->items[i].name, &why))
 			return output_failure(&why);
-	for (unsigned i = 0; i < names->n; i++)
+	EACH_OF (item, names->items, names->n)
 		settings_show_setting(
-		    nodes, names->items[i].name, arguments->database, stdout);
+		    nodes, item->name, arguments->database, stdout);
 	if (names->n == 0)
 		settings_show_rules(nodes, arguments->database, stdout);
 	json_open(result_data(), "nodes", '[');

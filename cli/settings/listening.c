@@ -8,6 +8,7 @@
 #include "cli/items.h"
 #include "cli/settings/change.h"
 #include "gauss/files/small_file.h"
+#include "lib/array.h"
 #include "lib/text.h"
 
 bool
@@ -34,8 +35,8 @@ decide_listening_covers(const char *addresses, const char *ip)
 static bool
 is_peer(const struct hba_nodes *nodes, const char *address)
 {
-	for (unsigned i = 0; i < nodes->n; i++)
-		if (items_same(nodes->peers[i].host, address))
+	EACH_OF (peer, nodes->peers, nodes->n)
+		if (items_same(peer->host, address))
 			return true;
 	return false;
 }
@@ -61,33 +62,28 @@ decide_listening_for_node(
 	     address != NULL; address = strtok_r(NULL, ", ", &rest))
 		if (!is_peer(nodes, address))
 			append(addresses, address);
-	for (unsigned i = 0; i < nodes->n; i++)
-		append(addresses, nodes->peers[i].local_host);
+	EACH_OF (peer, nodes->peers, nodes->n)
+		append(addresses, peer->local_host);
 }
 
 bool
 decide_listening_keeps_vips(const char *before, const char *after,
     const struct cib *cib, const struct cib_database *resource, struct why *why)
 {
-	for (unsigned i = 0; i < cib->nvips; i++) {
-		const struct cib_vip *vip = &cib->vips[i];
-
+	EACH_OF (vip, cib->vips, cib->nvips)
 		if (cib_vip_may_serve(cib, vip, resource) &&
 		    decide_listening_covers(before, vip->ip) &&
 		    !decide_listening_covers(after, vip->ip))
 			return why_fail(why,
 			    "clients could no longer connect to %s: keep it in listen_addresses",
 			    vip->ip);
-	}
 	return true;
 }
 
 void
 decide_listening_localize(const struct hba_nodes *nodes, struct change *change)
 {
-	for (unsigned i = 0; i < change->n; i++) {
-		struct change_item *item = &change->items[i];
-
+	EACH_OF (item, change->items, change->n) {
 		if (strcmp(item->name, LISTENING_SETTING) != 0)
 			continue;
 		item->is_default = false;

@@ -30,6 +30,7 @@
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/setting_table.h"
 #include "gauss/survey.h"
+#include "lib/array.h"
 #include "lib/fnv1a.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -118,9 +119,7 @@ drop_superseded(const struct part *part, struct change *change)
 	char present[CONF_VALUE_MAX];
 	unsigned n = 0;
 
-	for (unsigned i = 0; i < change->n; i++) {
-		const struct change_item *item = &change->items[i];
-
+	EACH_OF (item, change->items, change->n) {
 		if (!local_change_previous(&part->local, item, present) ||
 		    fnv1a(present) == item->previous ||
 		    strcmp(item->name, LISTENING_SETTING) == 0 ||
@@ -196,8 +195,7 @@ record_former_values(const struct part *part, const struct change *change,
 		added.server = untried_identify_server(pid, NULL);
 	if (part->local.settings != NULL)
 		decide_untried_settle(&list, added.server);
-	for (unsigned i = 0; i < change->n; i++) {
-		const struct change_item *item = &change->items[i];
+	EACH_OF (item, change->items, change->n) {
 		const struct shown_setting *running =
 		    local_change_setting(&part->local, item->name);
 		struct conf_setting former = { .name = item->name };
@@ -260,10 +258,9 @@ apply_queued(struct part *part, struct change *change, bool may_be_edited,
 	}
 	if (!local_change_write(local, change, why))
 		return false;
-	for (unsigned i = 0; i < change->n; i++)
+	EACH_OF (item, change->items, change->n)
 		syslog(LOG_NOTICE, "%s: changed %s in %s", part->database,
-		    change->kind == CHANGE_SET ? change->items[i].name
-					       : "a rule",
+		    change->kind == CHANGE_SET ? item->name : "a rule",
 		    change_file(change));
 	return true;
 }
@@ -422,8 +419,8 @@ try_archive(const struct instance *instance, const struct change *change,
 {
 	char directory[PATH_MAX];
 
-	for (unsigned i = 0; i < change->n; i++) {
-		int error = decide_change_archive(&change->items[i], directory)
+	EACH_OF (item, change->items, change->n) {
+		int error = decide_change_archive(item, directory)
 				? try_directory(instance, directory)
 				: 0;
 
@@ -454,11 +451,11 @@ run_change(struct part *part, struct why *why)
 	    !local_change_edit(local, change, why))
 		return false;
 	part->reply.changes = strcmp(local->before, local->after) != 0;
-	for (unsigned i = 0; i < change->n; i++)
+	EACH_OF (item, change->items, change->n)
 		if (change->kind == CHANGE_SET)
-			describe_setting(part, &change->items[i]);
+			describe_setting(part, item);
 		else
-			describe_rule(part, &change->items[i]);
+			describe_rule(part, item);
 	if (strcmp(part->verb, "apply") == 0)
 		return local_change_is_written(local, change) ||
 		       why_fail(why,

@@ -8,6 +8,7 @@
 #include "cli/settings/change.h"
 #include "cli/settings/differences.h"
 #include "cli/terminal/output.h"
+#include "lib/array.h"
 #include "lib/translate.h"
 
 #define NAMES_MAX 1024
@@ -83,10 +84,10 @@ print_queue(const struct settings_node *node, const char *name, FILE *out)
 	for (char **line = lines; *line != NULL; line++) {
 		if (!change_parse(*line, &change, NULL))
 			continue;
-		for (unsigned i = 0; i < change.n; i++)
-			if (strcmp(change.items[i].name, name) == 0)
-				print_queued_item(node->name, change.kind,
-				    &change.items[i], out);
+		EACH_OF (item, change.items, change.n)
+			if (strcmp(item->name, name) == 0)
+				print_queued_item(
+				    node->name, change.kind, item, out);
 	}
 }
 
@@ -222,9 +223,7 @@ settings_show_rules(
 	char names[NAMES_MAX] = "";
 	unsigned n = 0;
 
-	for (unsigned i = 0; i < nodes->n; i++) {
-		const struct settings_node *node = &nodes->all[i];
-
+	EACH_OF (node, nodes->all, nodes->n) {
 		if (!has_list(node))
 			continue;
 		indexes[n] = hba_edit_index(node->reply->rules, HBA_BY_TEXT);

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/region/region_link.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "keeper/keeper.h"
 #include "lib/log.h"
 #include "lib/loop.h"
+#include "lib/text.h"
 
 #define READ_MS     1500
 #define POST_MS     1000
@@ -362,8 +362,7 @@ on_admit(struct database *database, const struct db_worker_answer *answer)
 	    strcmp(problem, state->settings_problem.text) != 0)
 		log_warning("%s: %s", database->name, problem);
 	why_set(&state->settings_problem, "%s", problem);
-	snprintf(state->withheld, sizeof(state->withheld), "%.*s",
-	    REGIONS_HOST_MAX - 1,
+	TEXT_FORMAT(state->withheld, "%.*s", REGIONS_HOST_MAX - 1,
 	    answer->outcome == DB_WORKER_DONE ? answer->why.text : "");
 	if (answer->seen.ha_host[0] != '\0' && !answer->is_unattached)
 		state->trust.is_unattached = false;

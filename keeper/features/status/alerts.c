@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/status/alerts.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -10,6 +9,7 @@
 #include "keeper/features/status/diagnosis.h"
 #include "keeper/keeper.h"
 #include "lib/account.h"
+#include "lib/array.h"
 #include "lib/log.h"
 #include "lib/run.h"
 #include "lib/text.h"
@@ -107,8 +107,8 @@ write_file(const void *subject)
 	const char *text = database->alerts.file;
 	char name[FILES_NAME_MAX], path[PATH_MAX];
 
-	snprintf(name, sizeof(name), "%s." RUN_SUFFIX_ALERTS, database->name);
-	snprintf(path, sizeof(path), "%s/%s", directory, name);
+	TEXT_FORMAT(name, "%s." RUN_SUFFIX_ALERTS, database->name);
+	TEXT_FORMAT(path, "%s/%s", directory, name);
 	return own_file_replace(directory, name, text, strlen(text)) == 0 &&
 	       chmod(path, 0644) == 0;
 }
@@ -125,8 +125,7 @@ update_file(struct database *database, bool has_recipients, struct moment now)
 	char text[sizeof(alerts->file)] = "";
 
 	if (has_recipients || alerts->file[0] != '\0')
-		snprintf(text, sizeof(text), "cluster %s\n",
-		    keeper->cluster_name.text);
+		TEXT_FORMAT(text, "cluster %s\n", keeper->cluster_name.text);
 	if (has_recipients)
 		text_append(text, sizeof(text), "promotions\n");
 	if (has_recipients && history->n > 0 &&
@@ -152,9 +151,7 @@ find_promotion(struct database *database, struct alert_message *ret_message)
 	struct alerts *alerts = &database->alerts;
 	struct why line;
 
-	for (unsigned i = 0; i < history->n; i++) {
-		const struct promotion_entry *entry = &history->entries[i];
-
+	EACH_OF (entry, history->entries, history->n) {
 		if (entry->term != alerts->promoted_term ||
 		    entry->term == alerts->reported_term)
 			continue;
@@ -205,9 +202,9 @@ find_fault(struct database *database, struct moment now,
 	ret_message->kind = ALERT_FAULT;
 	ret_message->when_s = keeper_clock_s(database->keeper);
 	TEXT_COPY(ret_message->node, fault->node);
-	snprintf(ret_message->text, sizeof(ret_message->text),
-	    "fault %s: %s%s%s", fault->id, fault->what.text,
-	    fault->remedy[0] == '\0' ? "" : "; ", fault->remedy);
+	TEXT_FORMAT(ret_message->text, "fault %s: %s%s%s", fault->id,
+	    fault->what.text, fault->remedy[0] == '\0' ? "" : "; ",
+	    fault->remedy);
 }
 
 void
@@ -293,13 +290,13 @@ decide_alert_promotion(
 	else if (history_may_have_lost(entry))
 		loss = "acknowledged commits may have been lost";
 	if (kind != ALERT_FORCED && !text_starts_any(entry->cause, total))
-		snprintf(outage, sizeof(outage), "%u.%u s",
-		    entry->duration_ms / 1000, entry->duration_ms % 1000 / 100);
+		TEXT_FORMAT(outage, "%u.%u s", entry->duration_ms / 1000,
+		    entry->duration_ms % 1000 / 100);
 	if (entry->from[0] == '\0' || strcmp(entry->from, entry->to) == 0)
-		snprintf(change, sizeof(change), "%s serves again", entry->to);
+		TEXT_FORMAT(change, "%s serves again", entry->to);
 	else
-		snprintf(change, sizeof(change), "%s took over from %s",
-		    entry->to, entry->from);
+		TEXT_FORMAT(
+		    change, "%s took over from %s", entry->to, entry->from);
 	why_set(ret_line, "%s: %s after an outage of %s, and %s; cause: %s",
 	    kind == ALERT_FORCED ? "forced promotion"
 				 : decide_alert_kind_text(kind),
@@ -343,8 +340,7 @@ decide_alert_fault(struct alert_faults *faults, const struct findings *findings,
 {
 	const struct finding *due = NULL;
 
-	for (unsigned i = 0; i < findings->n; i++) {
-		const struct finding *finding = &findings->list[i];
+	EACH_OF (finding, findings->list, findings->n) {
 		struct alert_fault *fault;
 
 		if (finding->severity != SEVERITY_FAULT ||

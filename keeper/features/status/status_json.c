@@ -14,6 +14,7 @@
 #include "keeper/keeper.h"
 #include "keeper/services/group/port_results.h"
 #include "keeper/services/store/fencings.h"
+#include "lib/array.h"
 #include "lib/json.h"
 #include "protocol/report_code.h"
 
@@ -27,9 +28,7 @@ void
 status_json_print_findings(struct json *json, const struct findings *findings)
 {
 	json_open(json, "findings", '[');
-	for (unsigned i = 0; i < findings->n; i++) {
-		const struct finding *finding = &findings->list[i];
-
+	EACH_OF (finding, findings->list, findings->n) {
 		json_open(json, NULL, '{');
 		json_text(json, "id", finding->id);
 		json_text(
@@ -50,8 +49,7 @@ print_remarks(struct json *json, const struct findings *findings)
 	char text[WHY_MAX + REMEDY_MAX + 2];
 
 	json_open(json, "remarks", '[');
-	for (unsigned i = 0; i < findings->n; i++) {
-		const struct finding *finding = &findings->list[i];
+	EACH_OF (finding, findings->list, findings->n) {
 		bool has_remedy = has_place(finding, IN_REMARKS) &&
 				  finding->remedy[0] != '\0';
 
@@ -70,9 +68,7 @@ print_warnings(struct json *json, const struct findings *findings,
     enum finding_place place)
 {
 	json_open(json, "warnings", '[');
-	for (unsigned i = 0; i < findings->n; i++) {
-		const struct finding *finding = &findings->list[i];
-
+	EACH_OF (finding, findings->list, findings->n) {
 		if (!has_place(finding, place))
 			continue;
 		json_open(json, NULL, '{');
@@ -201,14 +197,12 @@ print_rule(
 	json_open(json, NULL, '{');
 	print_member(json, "owner", peers, &rule->owner);
 	json_open(json, "groups", '[');
-	for (unsigned g = 0; g < rule->ngroups; g++) {
-		const struct rule_group *group = &rule->groups[g];
-
+	EACH_OF (group, rule->groups, rule->ngroups) {
 		json_open(json, NULL, '{');
 		json_number(json, "k", group->k);
 		json_open(json, "of", '[');
-		for (unsigned i = 0; i < group->nmembers; i++)
-			print_member(json, NULL, peers, &group->members[i]);
+		EACH_OF (member, group->members, group->nmembers)
+			print_member(json, NULL, peers, member);
 		json_close(json, ']');
 		json_close(json, '}');
 	}
@@ -251,8 +245,8 @@ print_record(struct json *json, const struct database *database)
 		print_member(
 		    json, "primary", &database->peers, &record->primary);
 	json_open(json, "rules", '[');
-	for (unsigned i = 0; i < record->nrules; i++)
-		print_rule(json, &database->peers, &record->rules[i]);
+	EACH_OF (rule, record->rules, record->nrules)
+		print_rule(json, &database->peers, rule);
 	json_close(json, ']');
 	json_close(json, '}');
 }
@@ -600,9 +594,7 @@ print_database(struct json *json, const struct database *database,
 	print_service(json, &database->peers, &findings, now);
 	print_region(json, database, &findings, now);
 	json_open(json, "nodes", '[');
-	for (unsigned i = 0; i < database->peers.npeers; i++) {
-		const struct peer *peer = &database->peers.peer[i];
-
+	EACH_OF (peer, database->peers.peer, database->peers.npeers) {
 		/* A node that was removed is not shown as missing. */
 		if (partition_is_configured(
 			&database->view.verdict, peer->node) ||
@@ -742,9 +734,9 @@ status_json_print_history(
 	}
 	json_close(&json, ']');
 	json_open(&json, "fencings", '[');
-	for (unsigned i = 0; i < keeper->fencing_history.fencings.n; i++)
-		print_fencing(
-		    &json, &keeper->fencing_history.fencings.entries[i]);
+	EACH_OF (entry, keeper->fencing_history.fencings.entries,
+	    keeper->fencing_history.fencings.n)
+		print_fencing(&json, entry);
 	json_close(&json, ']');
 	json_close(&json, '}');
 	return finish_json(&json);
