@@ -11,7 +11,6 @@
 
 #include "backup/decide_backup.h"
 
-struct archived_wal;
 struct wal_ends;
 
 /* Prints the output of gaussha backup list. Fails if the JSON does not fit. */

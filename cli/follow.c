@@ -4,7 +4,6 @@
 #include <glib.h>
 #include <stdio.h>
 
-#include "cli/admin/move_progress.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/driver.h"

@@ -11,8 +11,6 @@
 #include "cli/admin/move_progress.h"
 #include "lib/moment.h"
 
-struct why;
-
 /* The keeper sends no notifications, so its status is polled. */
 #define FOLLOW_POLL_MS 100
 

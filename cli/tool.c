@@ -2,7 +2,6 @@
 #include "cli/tool.h"
 
 #include <errno.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -11,7 +10,6 @@
 #include "cli/cluster/cib.h"
 #include "cli/terminal/progress.h"
 #include "lib/file.h"
-#include "lib/run.h"
 #include "lib/why.h"
 #include "ocf/xpath.h"
 

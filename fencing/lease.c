@@ -5,7 +5,6 @@
 #include <sys/param.h>
 
 #include "fencing/lease_pair.h"
-#include "fencing/tolerance.h"
 #include "lib/id_list.h"
 
 /*

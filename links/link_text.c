@@ -2,7 +2,6 @@
 #include "links/link_text.h"
 
 #include <string.h>
-#include <strings.h>
 
 #include "lib/text.h"
 

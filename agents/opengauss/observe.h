@@ -17,7 +17,6 @@
 
 struct opengauss_params;
 struct session;
-struct why;
 
 /*
  * The database runs as the user that the resource parameter "user" names, or

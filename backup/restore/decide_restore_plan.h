@@ -12,8 +12,6 @@
 #include "backup/backup_commands.h"
 #include "cli/remote/remote.h"
 
-struct why;
-
 /* What becomes of a node's former data. */
 enum restore_fate {
 	FATE_UNKNOWN,  /* the node has not replied, and keeps its data */

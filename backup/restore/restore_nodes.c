@@ -9,7 +9,6 @@
 #include "backup/backup_host.h"
 #include "backup/restore/restore_datadir.h"
 #include "backup/restore/restore_result.h"
-#include "backup/restore/restore_unpack.h"
 #include "cli/remote/cluster_lock.h"
 #include "cli/remote/unfinished.h"
 #include "gauss/files/data_files.h"

@@ -13,7 +13,6 @@
 #include "backup/restore/restore_result.h"
 #include "backup/restore/restore_tablespaces.h"
 #include "backup/restore/restore_unpack.h"
-#include "cli/driver.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "gauss/files/kept_copy.h"

@@ -18,7 +18,6 @@
 
 struct instance;
 struct restore;
-struct why;
 
 /*
  * recovery.conf says how far the administrator wants a backup recovered.

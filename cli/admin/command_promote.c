@@ -7,7 +7,6 @@
 #include "cli/cluster/selection.h"
 #include "cli/driver.h"
 #include "cli/subcommand.h"
-#include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "lib/why.h"
 

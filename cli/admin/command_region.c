@@ -17,7 +17,6 @@
 #include "cli/driver.h"
 #include "cli/interrupt.h"
 #include "cli/subcommand.h"
-#include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "cli/tool.h"

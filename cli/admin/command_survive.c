@@ -2,7 +2,6 @@
 #include "cli/admin/command_survive.h"
 
 #include <glib.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -13,7 +12,6 @@
 #include "cli/arguments.h"
 #include "cli/check/findings.h"
 #include "cli/cluster/cib.h"
-#include "cli/cluster/corosync_settings.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/driver.h"

@@ -14,7 +14,6 @@
 
 struct status_database;
 struct status_node;
-struct why;
 
 /*
  * A node in the plan of gaussha survive: a remaining one (is_here), or a lost

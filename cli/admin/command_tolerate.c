@@ -12,9 +12,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/admin/corosync_change.h"
 #include "cli/arguments.h"
-#include "cli/check/check_facts.h"
 #include "cli/check/check_timeouts.h"
 #include "cli/check/check_watchdog.h"
 #include "cli/check/findings.h"
@@ -25,7 +23,6 @@
 #include "cli/items.h"
 #include "cli/remote/cluster_lock.h"
 #include "cli/remote/envelope.h"
-#include "cli/remote/remote_commands.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"

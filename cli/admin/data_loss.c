@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "cli/cluster/status_lookup.h"
-#include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "gauss/lsn.h"
 #include "lib/text.h"

@@ -10,8 +10,6 @@
 
 #include "cli/cluster/keeper_status.h"
 
-struct why;
-
 enum data_loss {
 	DATA_LOSS_NONE, /* promotion needs no force */
 	DATA_LOSS_POSSIBLE,

@@ -12,8 +12,6 @@
 #include "cli/cluster/keeper_status.h"
 #include "protocol/request.h"
 
-struct why;
-
 /*
  * A task is the restart or rebuild of a standby. The command follows it in the
  * keeper's status, and prints each step once.

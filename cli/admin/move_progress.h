@@ -12,8 +12,6 @@
 #include "cli/cluster/keeper_status.h"
 #include "lib/moment.h"
 
-struct why;
-
 #define MOVE_NAME_MAX 64
 
 enum move_step {

@@ -11,7 +11,6 @@
 #include "cli/items.h"
 #include "cli/remote/remote.h"
 #include "cli/remote/remote_commands.h"
-#include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "gauss/files/unlogged_files.h"
 #include "gauss/instance.h"

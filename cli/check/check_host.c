@@ -25,7 +25,6 @@
 #include "lib/run.h"
 #include "lib/text.h"
 #include "lib/translate.h"
-#include "ocf/pacemaker.h"
 #include "protocol/files.h"
 
 const char *

@@ -14,8 +14,6 @@
 #include "cli/cluster/keeper_status.h"
 #include "protocol/request.h"
 
-struct why;
-
 /*
  * Fetches the keeper's status or history. kind is REQUEST_STATUS or
  * REQUEST_HISTORY, and database is "" for all databases. *ret_text is the

@@ -11,8 +11,6 @@
 #include "cli/cluster/keeper_status.h"
 #include "cli/setup/plan.h"
 
-struct why;
-
 struct replace_options {
 	const char *old, *new; /* names of nodes */
 	/* The new node's addresses; the first is for the database. */

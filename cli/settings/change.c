@@ -7,10 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/settings/hba_edit.h"
 #include "gauss/settings/conf_change.h"
-#include "gauss/settings/conf_file.h"
-#include "gauss/settings/hba.h"
 #include "gauss/wal/wal_files.h"
 #include "lib/array.h"
 #include "lib/text.h"

@@ -20,7 +20,6 @@
 #include "cli/settings/change_queue.h"
 #include "cli/settings/settings_show.h"
 #include "cli/subcommand.h"
-#include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
 #include "cli/terminal/result.h"

@@ -7,7 +7,6 @@
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/settings/change_queue.h"
-#include "cli/settings/settings_reply.h"
 #include "cli/terminal/progress.h"
 #include "lib/text.h"
 

@@ -12,8 +12,6 @@
 #include "cli/cluster/keeper_status.h"
 #include "cli/setup/plan.h"
 
-struct why;
-
 /*
  * The next three functions find out from the keeper's status whether the
  * database has reached the state for which a plan waits.  Pure.

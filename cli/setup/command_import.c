@@ -22,7 +22,6 @@
 #include "cli/setup/plan_host.h"
 #include "cli/setup/plan_print.h"
 #include "cli/subcommand.h"
-#include "cli/terminal/language.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/summary.h"
 #include "gauss/files/server_files.h"

@@ -32,7 +32,6 @@
 #include "gauss/settings/conf_file.h"
 #include "gauss/settings/hba.h"
 #include "gauss/settings/replconninfo.h"
-#include "gauss/settings/setting_table.h"
 #include "lib/account.h"
 #include "lib/file.h"
 #include "lib/proc_table.h"

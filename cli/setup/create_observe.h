@@ -17,8 +17,6 @@
 #include "gauss/settings/setting_table.h"
 #include "protocol/files.h"
 
-struct arguments;
-
 enum create_data {
 	CREATE_DATA_NONE, /* there is no data yet; gs_initdb must create it */
 	/* The data exists, but its server must be started. */

@@ -15,7 +15,6 @@
 #include "lib/own_files.h"
 
 struct prepare_facts;
-struct why;
 
 #define PCSD_PORT 2224
 

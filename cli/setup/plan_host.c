@@ -3,7 +3,6 @@
 
 #include <arpa/inet.h>
 #include <glib.h>
-#include <limits.h>
 #include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -17,7 +17,6 @@
 #include "cli/check/disks.h"
 #include "cli/cluster/corosync_settings.h"
 #include "cli/cluster/inquiry.h"
-#include "cli/cluster/pacemaker_state.h"
 #include "cli/cluster/selection.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/files.h"

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "cli/check/findings.h"
 #include "cli/cluster/cib.h"
 #include "cli/items.h"
 #include "cli/upgrade/decide_upgrade.h"

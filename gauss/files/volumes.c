@@ -13,7 +13,6 @@
 #include "gauss/files/file_system.h"
 #include "gauss/instance.h"
 #include "gauss/programs/owner_process.h"
-#include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
 

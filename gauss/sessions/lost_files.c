@@ -16,7 +16,6 @@
 #include "gauss/sessions/session_internal.h"
 #include "lib/file.h"
 #include "lib/text.h"
-#include "lib/why.h"
 
 #define BLOCK_BYTES    8192
 #define SEGMENT_BLOCKS 131072

@@ -15,7 +15,6 @@
 #include "protocol/request.h"
 
 struct qb_ipcs_poll_handlers;
-struct why;
 
 /*
  * A newcomer is a connection to the keeper's socket whose client has sent

@@ -13,9 +13,6 @@
 #include "keeper/services/store/history.h"
 #include "lib/moment.h"
 
-struct answer;
-struct promotion_verdict;
-
 /*
  * Fills in the answer to the agent with the state, term and reason of the
  * promotion.

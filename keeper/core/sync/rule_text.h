@@ -12,7 +12,6 @@
 
 struct peers;
 struct rule;
-struct why;
 
 /*
  * Writes the rule to ret_names, with the application_names that the standbys

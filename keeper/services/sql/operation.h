@@ -13,8 +13,6 @@
 #include "gauss/sessions/replay_readers.h"
 #include "keeper/services/sql/db_worker_request.h"
 
-struct instance;
-
 struct operation {
 	/* The present request, its deadline, its answer, and the reason in it.
 	 */
