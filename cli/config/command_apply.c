@@ -11,7 +11,6 @@
 #include "cli/driver.h"
 #include "cli/setup/password.h"
 #include "cli/setup/plan_apply.h"
-#include "cli/setup/plan_print.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"

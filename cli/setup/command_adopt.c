@@ -24,7 +24,6 @@
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_apply.h"
 #include "cli/setup/plan_host.h"
-#include "cli/setup/plan_print.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"

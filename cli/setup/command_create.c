@@ -18,7 +18,6 @@
 #include "cli/setup/password.h"
 #include "cli/setup/pcsd.h"
 #include "cli/setup/plan_apply.h"
-#include "cli/setup/plan_print.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"

@@ -20,7 +20,6 @@
 #include "cli/setup/plain_text.h"
 #include "cli/setup/plan_apply.h"
 #include "cli/setup/plan_host.h"
-#include "cli/setup/plan_print.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/summary.h"

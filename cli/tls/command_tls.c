@@ -21,7 +21,6 @@
 #include "cli/settings/settings_nodes.h"
 #include "cli/setup/plan.h"
 #include "cli/setup/plan_apply.h"
-#include "cli/setup/plan_print.h"
 #include "cli/subcommand.h"
 #include "cli/terminal/language.h"
 #include "cli/terminal/output.h"

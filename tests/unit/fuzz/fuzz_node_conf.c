@@ -6,8 +6,8 @@
 
 #include "cli/setup/import_plan.h"
 #include "cli/setup/plain_text.h"
+#include "cli/setup/plan_apply.h"
 #include "cli/setup/plan_host.h"
-#include "cli/setup/plan_print.h"
 #include "lib/why.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -8,7 +8,7 @@
 #include "cli/check/check_facts.h"
 #include "cli/cluster/keeper_status.h"
 #include "cli/setup/decide_prepare.h"
-#include "cli/setup/plan_print.h"
+#include "cli/setup/plan_apply.h"
 #include "tests/unit/check.h"
 
 #define TCO "iTCO_wdt"

@@ -6,7 +6,7 @@
 #include "cli/config/decide_apply.h"
 #include "cli/config/set_record.h"
 #include "cli/settings/settings_reply.h"
-#include "cli/setup/plan_print.h"
+#include "cli/setup/plan_apply.h"
 #include "tests/unit/check.h"
 
 #define NODES "nodes:\n  n1: 10.0.0.1\n  n2: 10.0.0.2\n  n3: 10.0.0.3\n"

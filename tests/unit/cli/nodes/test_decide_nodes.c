@@ -5,7 +5,7 @@
 #include "cli/cluster/pacemaker_state.h"
 #include "cli/cluster/status_lookup.h"
 #include "cli/nodes/nodes_observe.h"
-#include "cli/setup/plan_print.h"
+#include "cli/setup/plan_apply.h"
 #include "cpg/corosync_conf.h"
 #include "protocol/params.h"
 #include "tests/unit/check.h"

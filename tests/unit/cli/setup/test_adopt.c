@@ -6,7 +6,7 @@
 #include <sys/wait.h>
 
 #include "cli/setup/decide_adopt.h"
-#include "cli/setup/plan_print.h"
+#include "cli/setup/plan_apply.h"
 #include "tests/unit/check.h"
 #include "tests/unit/scratch.h"
 

@@ -12,8 +12,8 @@
 #include "cli/setup/node_list.h"
 #include "cli/setup/pcsd.h"
 #include "cli/setup/plan.h"
+#include "cli/setup/plan_apply.h"
 #include "cli/setup/plan_host.h"
-#include "cli/setup/plan_print.h"
 #include "lib/run.h"
 #include "tests/unit/check.h"
 

@@ -7,8 +7,8 @@
 #include "cli/cluster/corosync_settings.h"
 #include "cli/items.h"
 #include "cli/setup/import_mapping.h"
+#include "cli/setup/plan_apply.h"
 #include "cli/setup/plan_host.h"
-#include "cli/setup/plan_print.h"
 #include "lib/why.h"
 #include "tests/unit/check.h"
 

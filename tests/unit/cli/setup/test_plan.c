@@ -5,7 +5,6 @@
 #include <sys/wait.h>
 
 #include "cli/setup/plan_apply.h"
-#include "cli/setup/plan_print.h"
 #include "tests/unit/check.h"
 
 static struct plan plan;

@@ -4,7 +4,7 @@
 #include "cli/setup/archive.h"
 #include "cli/setup/decide_prepare.h"
 #include "cli/setup/former_records.h"
-#include "cli/setup/plan_print.h"
+#include "cli/setup/plan_apply.h"
 #include "tests/unit/check.h"
 
 static struct prepare_facts facts;
