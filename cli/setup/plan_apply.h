@@ -12,7 +12,6 @@
 #include "cli/driver.h"
 #include "cli/setup/plan.h"
 
-struct plan;
 struct status_database;
 struct why;
 
