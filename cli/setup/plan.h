@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * plan.h - a list of commands that gaussha prints (plan_print.h), and runs with
- * --apply (plan_apply.h).  Pure.
+ * plan.h - a list of commands that gaussha prints, and runs with --apply
+ * (plan_apply.h).  Pure.
  */
 #ifndef CLI_SETUP_PLAN_H
 #define CLI_SETUP_PLAN_H
@@ -91,7 +91,7 @@ struct plan {
 	char cluster_comment[192];
 	/*
 	 * The value of the resource parameter "local_access" (see
-	 * plan_print.h); NULL means its default.
+	 * plan_apply.h); NULL means its default.
 	 */
 	const char *local_access;
 	unsigned nnotes;
