@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "lib/array.h"
 #include "lib/text.h"
 
 #define KIND(symbol, id, severity, places) { id, SEVERITY_##severity, places },
@@ -20,9 +19,9 @@ finding_kind(enum finding_id id)
 const struct finding_kind *
 finding_kind_named(const char *id)
 {
-	EACH_OF (kind, kinds, FINDING_IDS_COUNT)
-		if (strcmp(kind->id, id) == 0)
-			return kind;
+	for (unsigned i = 0; i < FINDING_IDS_COUNT; i++)
+		if (strcmp(kinds[i].id, id) == 0)
+			return &kinds[i];
 	return NULL;
 }
 
@@ -120,7 +119,9 @@ findings_mark_accepted(struct findings *findings,
 {
 	char property[sizeof(FINDING_ACCEPTED_PREFIX) + FINDING_ID_MAX];
 
-	EACH_OF (finding, findings->list, findings->n) {
+	for (unsigned i = 0; i < findings->n; i++) {
+		struct finding *finding = &findings->list[i];
+
 		snprintf(property, sizeof(property),
 		    FINDING_ACCEPTED_PREFIX "%s", finding->id);
 		finding->is_accepted = finding->id[0] != '\0' &&

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "keeper/features/status/alerts.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -9,7 +10,6 @@
 #include "keeper/features/status/diagnosis.h"
 #include "keeper/keeper.h"
 #include "lib/account.h"
-#include "lib/array.h"
 #include "lib/log.h"
 #include "lib/run.h"
 #include "lib/text.h"
@@ -107,8 +107,8 @@ write_file(const void *subject)
 	const char *text = database->alerts.file;
 	char name[FILES_NAME_MAX], path[PATH_MAX];
 
-	TEXT_FORMAT(name, "%s." RUN_SUFFIX_ALERTS, database->name);
-	TEXT_FORMAT(path, "%s/%s", directory, name);
+	snprintf(name, sizeof(name), "%s." RUN_SUFFIX_ALERTS, database->name);
+	snprintf(path, sizeof(path), "%s/%s", directory, name);
 	return own_file_replace(directory, name, text, strlen(text)) == 0 &&
 	       chmod(path, 0644) == 0;
 }
@@ -125,7 +125,8 @@ update_file(struct database *database, bool has_recipients, struct moment now)
 	char text[sizeof(alerts->file)] = "";
 
 	if (has_recipients || alerts->file[0] != '\0')
-		TEXT_FORMAT(text, "cluster %s\n", keeper->cluster_name.text);
+		snprintf(text, sizeof(text), "cluster %s\n",
+		    keeper->cluster_name.text);
 	if (has_recipients)
 		text_append(text, sizeof(text), "promotions\n");
 	if (has_recipients && history->n > 0 &&
@@ -151,7 +152,9 @@ find_promotion(struct database *database, struct alert_message *ret_message)
 	struct alerts *alerts = &database->alerts;
 	struct why line;
 
-	EACH_OF (entry, history->entries, history->n) {
+	for (unsigned i = 0; i < history->n; i++) {
+		const struct promotion_entry *entry = &history->entries[i];
+
 		if (entry->term != alerts->promoted_term ||
 		    entry->term == alerts->reported_term)
 			continue;
@@ -202,9 +205,9 @@ find_fault(struct database *database, struct moment now,
 	ret_message->kind = ALERT_FAULT;
 	ret_message->when_s = keeper_clock_s(database->keeper);
 	TEXT_COPY(ret_message->node, fault->node);
-	TEXT_FORMAT(ret_message->text, "fault %s: %s%s%s", fault->id,
-	    fault->what.text, fault->remedy[0] == '\0' ? "" : "; ",
-	    fault->remedy);
+	snprintf(ret_message->text, sizeof(ret_message->text),
+	    "fault %s: %s%s%s", fault->id, fault->what.text,
+	    fault->remedy[0] == '\0' ? "" : "; ", fault->remedy);
 }
 
 void
@@ -290,13 +293,13 @@ decide_alert_promotion(
 	else if (history_may_have_lost(entry))
 		loss = "acknowledged commits may have been lost";
 	if (kind != ALERT_FORCED && !text_starts_any(entry->cause, total))
-		TEXT_FORMAT(outage, "%u.%u s", entry->duration_ms / 1000,
-		    entry->duration_ms % 1000 / 100);
+		snprintf(outage, sizeof(outage), "%u.%u s",
+		    entry->duration_ms / 1000, entry->duration_ms % 1000 / 100);
 	if (entry->from[0] == '\0' || strcmp(entry->from, entry->to) == 0)
-		TEXT_FORMAT(change, "%s serves again", entry->to);
+		snprintf(change, sizeof(change), "%s serves again", entry->to);
 	else
-		TEXT_FORMAT(
-		    change, "%s took over from %s", entry->to, entry->from);
+		snprintf(change, sizeof(change), "%s took over from %s",
+		    entry->to, entry->from);
 	why_set(ret_line, "%s: %s after an outage of %s, and %s; cause: %s",
 	    kind == ALERT_FORCED ? "forced promotion"
 				 : decide_alert_kind_text(kind),
@@ -340,7 +343,8 @@ decide_alert_fault(struct alert_faults *faults, const struct findings *findings,
 {
 	const struct finding *due = NULL;
 
-	EACH_OF (finding, findings->list, findings->n) {
+	for (unsigned i = 0; i < findings->n; i++) {
+		const struct finding *finding = &findings->list[i];
 		struct alert_fault *fault;
 
 		if (finding->severity != SEVERITY_FAULT ||
