@@ -17,7 +17,6 @@
 #include "cli/subcommand.h"
 #include "cli/terminal/output.h"
 #include "cli/terminal/progress.h"
-#include "lib/array.h"
 #include "lib/file.h"
 #include "lib/text.h"
 #include "lib/why.h"
@@ -25,9 +24,9 @@
 static const struct restart_server *
 find_server(const struct restart_plan *plan, const char *node)
 {
-	EACH_OF (server, plan->servers, plan->n)
-		if (strcmp(server->node, node) == 0)
-			return server;
+	for (unsigned i = 0; i < plan->n; i++)
+		if (strcmp(plan->servers[i].node, node) == 0)
+			return &plan->servers[i];
 	return NULL;
 }
 
@@ -168,9 +167,13 @@ restart_plan_note(const struct restart *restart)
 {
 	struct restart_plan note = restart->plan;
 
-	EACH_OF (server, restart->earlier.servers, restart->earlier.n)
+	for (unsigned i = 0; i < restart->earlier.n; i++) {
+		const struct restart_server *server =
+		    &restart->earlier.servers[i];
+
 		if (find_server(&note, server->node) == NULL)
 			add_server(&note, server->node, server->began_us);
+	}
 	return note;
 }
 

@@ -38,6 +38,7 @@ libpq(void)
 		return &calls;
 	library = dlopen(NAME, RTLD_NOW | RTLD_LOCAL);
 #define CALL(name) find_symbol(library, "PQ" #name, &calls.name)
+#include "gauss/sessions/libpq_calls.h"
 #undef CALL
 	return &calls;
 }
