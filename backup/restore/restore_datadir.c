@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "backup/backup_host.h"
+#include "backup/restore/restore_observe.h"
 #include "gauss/files/kept_copy.h"
 #include "gauss/files/no_data.h"
 #include "gauss/files/server_files.h"
