@@ -63,7 +63,6 @@ def test_each_case_counts_once_and_a_failure_names_values_and_logs(run, tmp_path
 def test_the_logs_of_a_removed_lab_are_saved_only_after_a_failure(run, tmp_path):
     assert run("""
         import pathlib
-import re
         from tests.harness import database
         from tests.lab.cluster import Lab
         os.environ["LAB_STATE"] = os.path.abspath("state")

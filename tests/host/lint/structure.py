@@ -32,8 +32,8 @@ MAY_INCLUDE = {
 
 # The most lines of C that each folder may have.  Make room for new code by removing a mechanism.
 BUDGETS = {
-    "lib": 8500, "ocf": 2620, "gauss": 26800, "fencing": 3250, "cpg": 2900, "links": 4850, "protocol": 7100,
-    "quorumd": 5700, "keeper": 52800, "agents": 14200, "cli": 54800, "backup": 18300,
+    "lib": 8550, "ocf": 2600, "gauss": 26800, "fencing": 3250, "cpg": 2900, "links": 4850, "protocol": 7100,
+    "quorumd": 5700, "keeper": 52700, "agents": 14200, "cli": 54500, "backup": 18250,
 }
 
 # The catalogs of protocol/.  Every folder may include their headers, which need only lib/.
