@@ -67,11 +67,12 @@ request_piece(const char *resource, uint32_t offset, struct moment until,
 		char end;
 	} text;
 	struct answer answer;
+	struct why why;
 
 	for (;;) {
 		*ret_has_keeper =
 		    client_ask(&request, moment_in(ASK_MS), &answer,
-			(char *)&text, sizeof(text), NULL) == CLIENT_ANSWERED;
+			(char *)&text, sizeof(text), &why) == CLIENT_ANSWERED;
 		if (*ret_has_keeper && answer.kind == ANSWER_DONE &&
 		    answer.ntext >= offsetof(struct primary_settings, piece)) {
 			memset(ret_settings, 0, sizeof(*ret_settings));

@@ -358,14 +358,15 @@ acquire_before_probe(const struct target *target,
 {
 	struct address_location location;
 	struct vip_facts facts;
+	struct why why;
 
-	if (!observe_host(target, call->deadline, &facts, NULL) ||
+	if (!observe_host(target, call->deadline, &facts, &why) ||
 	    decide_acquire(&facts, NULL) != ACQUIRE_NOW ||
-	    acquire_address(&facts, params, call, NULL) != OCF_SUCCESS)
+	    acquire_address(&facts, params, call, &why) != OCF_SUCCESS)
 		return false;
 	if (params->probe_tries == 0 ||
 	    !observe_conflict(
-		&facts, link_of(&facts), params, call->deadline, NULL) ||
+		&facts, link_of(&facts), params, call->deadline, &why) ||
 	    facts.probe != PROBE_ANSWERED)
 		return true;
 	log_warning("%s is given back: %s answers for it as well", target->text,

@@ -160,9 +160,10 @@ static bool
 declare_is_everywhere(void)
 {
 	static struct declare_run it;
+	struct why why;
 
 	it.is_single = true;
-	return examine_cluster(&it, NULL) && find_pending(&it.nodes) == NULL;
+	return examine_cluster(&it, &why) && find_pending(&it.nodes) == NULL;
 }
 
 static struct driver_step

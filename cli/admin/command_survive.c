@@ -337,6 +337,7 @@ survive_find_forced(
 {
 	unsigned nrunning = 0;
 	const struct status_node *best = find_best(database);
+	struct why why;
 	char buf[32];
 
 	EACH_ELEMENT (node, database->nodes) {
@@ -348,7 +349,7 @@ survive_find_forced(
 	}
 	if (status_lookup_primary(database) != NULL || best == NULL ||
 	    nrunning < plan->nnodes - plan->nlost || !database->view.active ||
-	    data_loss_judge(database, status_lookup_name(best, buf), NULL) !=
+	    data_loss_judge(database, status_lookup_name(best, buf), &why) !=
 		DATA_LOSS_POSSIBLE)
 		return NULL;
 	return best;

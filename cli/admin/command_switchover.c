@@ -42,9 +42,10 @@ static void
 stop_writes(const struct selection *selection, uint32_t for_ms)
 {
 	const uint32_t term = (uint32_t)selection->database->record.term;
+	struct why why;
 
 	(void)keeper_drain(
-	    selection->name, (struct request_drain){ term, for_ms }, NULL);
+	    selection->name, (struct request_drain){ term, for_ms }, &why);
 }
 
 /* The count of running transactions is -1 if it is unknown. */

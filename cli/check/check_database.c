@@ -76,13 +76,16 @@ observe_server(const struct instance *instance, struct check_database *database)
 	    " and (setrole != 0 or setdatabase != 0)"
 	    " order by 1";
 	struct moment deadline = moment_in(ANSWER_MS);
-	SCOPED_SESSION *session = session_open(instance, deadline, NULL, NULL);
+	enum session_failure failure;
+	struct why why;
+	SCOPED_SESSION *session =
+	    session_open(instance, deadline, &failure, &why);
 
 	if (session != NULL && session_ask(session, deadline,
 				   "select name, setting from pg_settings", 2,
-				   add_running, &database->settings, NULL))
+				   add_running, &database->settings, &why))
 		(void)session_ask(
-		    session, deadline, sql, 2, add_level, database, NULL);
+		    session, deadline, sql, 2, add_level, database, &why);
 }
 
 #define GS_CTL_MS 10000
@@ -231,11 +234,12 @@ find_ports(const struct instance *instance, struct check_database *database)
 	struct conf_setting settings[] = { { .name = "include" },
 		{ .name = "include_if_exists" }, { .name = "include_dir" } };
 	struct instance now = *instance;
+	struct why why;
 
 	/* Report nothing if there are included files, because they may override
 	 * the port. */
 	if (!conf_file_read(instance, "postgresql.conf", settings,
-		G_N_ELEMENTS(settings), NULL) ||
+		G_N_ELEMENTS(settings), &why) ||
 	    settings[0].found || settings[1].found || settings[2].found ||
 	    !instance_follow_server(&now))
 		return;

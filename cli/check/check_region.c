@@ -121,11 +121,12 @@ check_observe_region(const struct instance *instance, const char *regions,
 	struct peer_address peers[PEERS_MAX];
 	struct regions parsed;
 	unsigned npeers = 0, nsilent = 0;
+	struct why why;
 	int side;
 
 	memset(ret_region, 0, sizeof(*ret_region));
-	if (regions[0] == '\0' || !regions_parse(regions, &parsed, NULL) ||
-	    !replconninfo_read(instance, peers, &npeers, NULL) || npeers == 0)
+	if (regions[0] == '\0' || !regions_parse(regions, &parsed, &why) ||
+	    !replconninfo_read(instance, peers, &npeers, &why) || npeers == 0)
 		return;
 	side = regions_find(&parsed, peers[0].local_host);
 	if (side < 0)

@@ -142,9 +142,10 @@ add_database(const struct cib_database *database, struct timeouts *timeouts)
 	struct conf_setting settings[] = { { .name = "wal_sender_timeout" },
 		{ .name = "wal_receiver_timeout" } };
 	struct instance instance;
+	struct why why;
 
-	if (!cib_open_instance(database, &instance, NULL) ||
-	    !conf_file_read(&instance, "postgresql.conf", settings, 2, NULL)) {
+	if (!cib_open_instance(database, &instance, &why) ||
+	    !conf_file_read(&instance, "postgresql.conf", settings, 2, &why)) {
 		strcpy(timeouts->elsewhere, database->name);
 		return;
 	}

@@ -538,9 +538,10 @@ observe_local_instance(struct nodes_database *database)
 	static struct instance instance;
 	struct server_settings settings;
 	struct trial_start trial;
+	struct why problem;
 	int64_t kb;
 
-	if (!cib_open_instance(resource, &instance, NULL))
+	if (!cib_open_instance(resource, &instance, &problem))
 		return;
 	if (server_settings_read(&instance, &settings))
 		database->wal_senders = settings.wal_senders;

@@ -24,7 +24,8 @@ static uint32_t
 find_own_id(void)
 {
 	static struct part_transfer probe;
-	uint32_t node = part_transfer_open(&probe, (uint32_t)getpid(), 0, NULL)
+	struct why why;
+	uint32_t node = part_transfer_open(&probe, (uint32_t)getpid(), 0, &why)
 			    ? probe.group.nodeid
 			    : 0;
 

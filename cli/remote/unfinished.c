@@ -367,10 +367,11 @@ still_runs(const struct unfinished *mark, enum place place)
 {
 	const struct unfinished_process process = { mark->pid };
 	struct remote_node *node;
+	struct why why;
 
 	list_nodes();
 	if (place == ON_NODE || strcmp(mark->node, nodes.self.name) == 0)
-		return serve(&process, NULL, NULL);
+		return serve(&process, NULL, &why);
 	node = remote_find(&nodes, mark->node);
 	return node != NULL && remote_ask(node, &unfinished_command, &process);
 }

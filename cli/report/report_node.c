@@ -585,6 +585,7 @@ add_cib_and_databases(struct report_part *part)
 	static struct cib cib;
 	const char *xml = add_tool(part, "cib.xml", REDACT_XML, argv);
 	const char *begin, *end;
+	struct why why;
 
 	if (xml == NULL)
 		xml = add_file(
@@ -593,7 +594,7 @@ add_cib_and_databases(struct report_part *part)
 	end = begin == NULL ? NULL : strstr(begin, "</resources>");
 	if (end == NULL ||
 	    !cib_add(begin, (size_t)(end - begin) + strlen("</resources>"),
-		&cib, NULL) ||
+		&cib, &why) ||
 	    cib.ndatabases == 0)
 		note(part, "no database was found in the CIB");
 	for (unsigned i = 0; i < cib.ndatabases; i++)

@@ -148,9 +148,10 @@ observe_settings(struct resource_release *it)
 		{ .name = "max_size_for_xlog_prune" } };
 	static struct instance instance;
 	unsigned long limit_kb;
+	struct why why;
 
-	if (!cib_open_instance(it->database, &instance, NULL) ||
-	    !conf_file_read(&instance, "postgresql.conf", settings, 2, NULL))
+	if (!cib_open_instance(it->database, &instance, &why) ||
+	    !conf_file_read(&instance, "postgresql.conf", settings, 2, &why))
 		return;
 	it->uses_archiver =
 	    strstr(settings[0].value, "/gaussha/gaussha-archive") != NULL;

@@ -55,7 +55,8 @@ find_text(struct json_object *root, const char *pointer)
 bool
 pcsd_host_parse(const char *text, const char *node, struct pcsd_host *ret_host)
 {
-	struct json_object *root = json_table_parse_tree(text, NULL);
+	struct why why;
+	struct json_object *root = json_table_parse_tree(text, &why);
 	struct json_object *host = find_value(
 	    root, FORMATTED("/known_hosts/%s", node), json_type_object);
 	int64_t port = json_object_get_int64(

@@ -142,9 +142,10 @@ find_next_state(const struct upgrade_job *job, const struct driver_step *step)
 {
 	const struct upgrade_facts *facts = &job->cluster.facts;
 	struct upgrade_state next = facts->state;
+	struct why why;
 
 	if (next.phase == UPGRADE_NONE)
-		return decide_upgrade(facts, &job->request, NULL).next;
+		return decide_upgrade(facts, &job->request, &why).next;
 	next.phase = (enum upgrade_phase)step->target;
 	return next;
 }

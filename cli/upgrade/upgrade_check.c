@@ -60,6 +60,7 @@ find_missing(const struct instance *instance, struct why *missing)
 	    g_string_new("select unnest(string_to_array('");
 	g_autofree char *bki = g_malloc(BKI_MAX);
 	SCOPED_SESSION *session = NULL;
+	struct why why;
 
 	if (owner_file_read(instance,
 		UPGRADE_PATH(instance, "share/postgresql/postgres.bki"), bki,
@@ -71,10 +72,10 @@ find_missing(const struct instance *instance, struct why *missing)
 	    " except select typname::text from pg_type"
 	    " except select collname::text from pg_collation"
 	    " except select amname::text from pg_am order by 1 limit 3");
-	session = session_open(instance, deadline, NULL, NULL);
+	session = session_open(instance, deadline, NULL, &why);
 	if (session != NULL)
 		(void)session_ask(session, deadline, sql->str, 1, add_missing,
-		    missing->text, NULL);
+		    missing->text, &why);
 }
 
 /*

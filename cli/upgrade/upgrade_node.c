@@ -423,17 +423,18 @@ upgrade_node_observe(
 {
 	struct moment deadline = moment_in(ANSWER_MS);
 	SCOPED_SESSION *session = NULL;
+	struct why why;
 
 	memset(ret_report, 0, sizeof(*ret_report));
 	ret_report->installed =
 	    read_release(instance, ".", ret_report->release);
 	read_staged(instance, UPGRADE_STORE, ret_report);
 	ret_report->had_new_formats = upgrade_store_has_new_formats(instance);
-	session = session_open(instance, deadline, NULL, NULL);
+	session = session_open(instance, deadline, NULL, &why);
 	if (session != NULL)
 		(void)session_ask(session, deadline,
 		    "select working_version_num(), current_setting('upgrade_mode'), version()",
-		    3, read_server, ret_report, NULL);
+		    3, read_server, ret_report, &why);
 }
 
 static bool

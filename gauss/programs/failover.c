@@ -30,10 +30,11 @@ leave_file(const struct instance *instance)
 static bool
 signal_server(const struct instance *instance, uint64_t term)
 {
+	struct why why;
 	pid_t pid;
 
 	return term != 0 && process_find(instance, &pid) == PROCESS_RUNNING &&
-	       server_term_file_write(instance, term, NULL) &&
+	       server_term_file_write(instance, term, &why) &&
 	       leave_file(instance) && process_signal_server(instance, SIGUSR1);
 }
 

@@ -56,8 +56,9 @@ void
 access_region_parse(const char *text, struct access_regions *regions)
 {
 	struct regions parsed = { 0 };
+	struct why why;
 
-	if (text[0] != '\0' && !regions_parse(text, &parsed, NULL))
+	if (text[0] != '\0' && !regions_parse(text, &parsed, &why))
 		return;
 	memset(regions, 0, sizeof(*regions));
 	regions->mark = access_proof_mark(text);
@@ -83,9 +84,10 @@ access_region_add(const char *regions, struct config *cluster)
 	struct config_node node = { .id = REGION_NODE };
 	const struct regions_side *other;
 	struct regions parsed;
+	struct why why;
 
 	if (cluster->nnodes >= CONFIG_NODES_MAX ||
-	    !regions_parse(regions, &parsed, NULL) ||
+	    !regions_parse(regions, &parsed, &why) ||
 	    has_member(&parsed.sides[0], cluster) ==
 		has_member(&parsed.sides[1], cluster))
 		return;

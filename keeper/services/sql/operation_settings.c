@@ -96,8 +96,9 @@ static bool
 reconnect(struct operation *op)
 {
 	int64_t run = op->run;
+	struct why why;
 
-	return operation_connect(op, NULL) && op->run == run;
+	return operation_connect(op, &why) && op->run == run;
 }
 
 /*
@@ -135,10 +136,11 @@ static bool
 was_set_before(struct operation *op, const char *names)
 {
 	char shown[DB_WORKER_NAMES_MAX];
+	struct why why;
 	bool was_set = op->named_run != 0 && op->named_run == op->run &&
 		       strcmp(op->names, names) == 0 &&
 		       session_setting(op->session, op->deadline, NAMES, shown,
-			   sizeof(shown), NULL) &&
+			   sizeof(shown), &why) &&
 		       strcmp(shown, names) == 0;
 
 	op->named_run = 0;
