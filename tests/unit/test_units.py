@@ -36,8 +36,7 @@ def run_file(build, source):
     return {case: (outcome, output) for outcome, case, output in found}
 
 
-@pytest.mark.parametrize("case", [case for source in TEXTS for case in cases_of(source)])
-def test_unit(case):
+def check(case):
     source = case.partition(":")[0]
     builds = ["build-san", "build"] if "__SANITIZE_ADDRESS__" in TEXTS[source] else ["build-san"]
     outputs = dict(run_file(build, source)[case] for build in builds)
@@ -45,3 +44,19 @@ def test_unit(case):
         pytest.fail(outputs["FAILED"], pytrace=False)
     if "PASSED" not in outputs:
         pytest.skip(outputs["SKIPPED"].strip())
+
+
+CASES = [case for source in TEXTS for case in cases_of(source)]
+
+
+@pytest.mark.parametrize("case", [case for case in CASES if not case.startswith("simulated/")])
+def test_unit(case):
+    check(case)
+
+
+class TestSimulated:
+    """These take almost half of the time, and as a class they get a worker of their own."""
+
+    @pytest.mark.parametrize("case", [case for case in CASES if case.startswith("simulated/")])
+    def test_unit(self, case):
+        check(case)
