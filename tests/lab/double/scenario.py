@@ -89,6 +89,9 @@ class Scenario:
         with open(path, encoding="utf-8") as file:
             first, _, rest = file.read().partition("\n")
         command = self.translated(first[2:])
+        # A time limit that the real program did not reach would only measure this host.
+        if not re.search(r"\[exit code (124|137)\]", rest):
+            command = re.sub(r"^timeout (-s KILL )?[\d.]+ ", "", command)
         output, status = self.bed.shell(command, **more)
         if command.startswith("timeout ") and status == 137:
             output += "Killed\n"
