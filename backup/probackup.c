@@ -109,7 +109,8 @@ probackup_read_line(void *context, const char *line)
 		(void)sscanf(
 		    parent, "Parent backup: %15[0-9A-Z]", report->parent);
 	if (error != NULL && report->error[0] == '\0') {
-		TEXT_COPY(report->error, error);
+		TEXT_FORMAT(report->error, "%s%.360s",
+		    crc != NULL ? "it is corrupt: " : "", error);
 		report->is_damaged =
 		    g_regex_match_simple(DAMAGE, error, G_REGEX_RAW, 0);
 	}
