@@ -313,7 +313,8 @@ read_zone(const char *path)
 void
 times_local_zone(char *ret_zone, size_t size)
 {
-	const char *tz = getenv("TZ") != NULL ? getenv("TZ") : "/etc/localtime";
+	const char *set = getenv("TZ"),
+		   *tz = set != NULL ? set : "/etc/localtime";
 	g_autofree char *zone = NULL;
 
 	tz += tz[0] == ':';
