@@ -381,9 +381,14 @@ struct answer_surroundings {
 	 * not report why.
 	 */
 	bool is_foreign;
-	/* ADDRESS_ACQUIRE: the address's former holder has just removed it, or
-	 * was fenced. */
-	bool is_vacated;
+	union {
+		/* ADDRESS_ACQUIRE: the address's former holder has just removed
+		 * it, or was fenced. */
+		bool is_vacated;
+		/* REGISTER: if the server is a primary, Pacemaker has yet to
+		 * promote it. */
+		bool awaits_promotion;
+	};
 	uint32_t nprimaries; /* reported primaries, including this node */
 	/* The primary with the highest term; "" if there is none, or if two
 	 * have that term. */

@@ -8,7 +8,8 @@
 #include "lib/worker.h"
 
 _Static_assert(offsetof(struct request_frame, arguments) == 2996 &&
-		   offsetof(struct request_frame, extension) == 3528,
+		   offsetof(struct request_frame, extension) == 3528 &&
+		   sizeof(struct answer) == 1832,
     "other releases need this layout");
 _Static_assert(sizeof(struct qdevice_vote) <= 208 &&
 		   sizeof(struct lease_evidence) <= 40 &&

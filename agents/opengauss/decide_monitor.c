@@ -267,6 +267,9 @@ decide_monitor(const struct agent_facts *facts, bool probe, unsigned tries,
 		return judge_deferred_start(facts, tries, ret_why);
 	if (is_death_reported(facts) && !probe)
 		return health_of(OCF_RUNNING_PROMOTED);
+	if (facts->answers && facts->server.role == ROLE_PRIMARY &&
+	    facts->is_registered && facts->around.awaits_promotion && !probe)
+		return health_of(OCF_SUCCESS);
 	switch (facts->presence) {
 	case PROCESS_ABSENT:
 	case PROCESS_DYING:

@@ -94,6 +94,8 @@ registration_surroundings(const struct database *database, struct moment now,
 		    "it and the primary do not have each other in replconninfo yet");
 	}
 	ret_around->is_foreign = is_foreign(database, primary);
+	ret_around->awaits_promotion =
+	    incumbent_awaits_promotion(database, now);
 	own_data_fill_answer(database, now, ret_around);
 	region_rebuild_fill_answer(database, build.refusal, now, ret_around);
 	standby_task_fill_answer(database, ret_around);

@@ -194,13 +194,18 @@ are_enough(const struct database *database, struct moment now)
 #define ANSWERS_MS 1000
 
 bool
-promotion_facts_are_ready(struct database *database, struct moment now)
+promotion_facts_are_ready(const struct database *database, struct moment now)
+{
+	return have_answered(database, 0, now) || are_enough(database, now) ||
+	       moment_is_due(
+		   database->promotion_run.called_at, ANSWERS_MS, now);
+}
+
+bool
+promotion_facts_are_fresh(struct database *database)
 {
 	struct promotion_run *run = &database->promotion_run;
 
-	if (!have_answered(database, 0, now) && !are_enough(database, now) &&
-	    moment_between_ms(run->called_at, now) < ANSWERS_MS)
-		return false;
 	if (!observer_sees_primary(database))
 		return true;
 	/*

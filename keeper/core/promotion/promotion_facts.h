@@ -20,10 +20,14 @@ struct promotion_verdict;
 /*
  * True if the promotion should be judged now: the members whose answers are
  * needed have processed the request to refuse the old primary and reported
- * since, or were waited for long enough. A candidate that runs as primary must
- * also have been queried after those reports arrived.
+ * since, or were waited for long enough.
  */
-bool promotion_facts_are_ready(struct database *database, struct moment now);
+bool promotion_facts_are_ready(
+    const struct database *database, struct moment now);
+
+/* False until a candidate that runs as primary has been queried since the first
+ * call, which follows the last awaited answer. */
+bool promotion_facts_are_fresh(struct database *database);
 
 /* Fills in the facts for decide_promotion(). Only members that have processed
  * the request to refuse the old primary, and have reported since, become

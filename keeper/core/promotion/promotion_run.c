@@ -117,7 +117,11 @@ judge_promotion(struct database *database, struct moment now)
 	verdict = decide_promotion(&facts);
 	decide_promotion_why(
 	    &facts, &verdict, peers_names(&database->peers), &run->why);
-	if (promotion_facts_may_improve(database, &facts, &verdict, now))
+	if (promotion_facts_may_improve(database, &facts, &verdict, now)) {
+		run->nseen_wanted = 0;
+		return;
+	}
+	if (!promotion_facts_are_fresh(database))
 		return;
 	/* A handover waits until the last WAL has reached the other region. */
 	if (verdict.veto == PROMOTION_SAFE && run->is_handover &&

@@ -20,6 +20,9 @@
  * allowed its promotion.
  */
 #define USURPS_MS 5000
+/* After gs_ctl switchover, Pacemaker has this long to restart the old primary
+ * and promote the new one. */
+#define HANDED_OVER_MS 30000
 
 /* True if all configured databases have reported their positions and no other
  * one is a primary. */
@@ -97,13 +100,31 @@ is_forgotten(const struct database *database)
 }
 
 static bool
-usurps(const struct database *database)
+record_names_another(const struct database *database)
 {
 	const struct record *record = view_record(&database->view);
 
 	return record != NULL && !record->paused && record->primary.node != 0 &&
 	       record->primary.node != database->self &&
-	       observer_sees_primary(database) && !is_forgotten(database);
+	       !is_forgotten(database);
+}
+
+static bool
+usurps(const struct database *database)
+{
+	return record_names_another(database) &&
+	       observer_sees_primary(database);
+}
+
+/* The agent may see the new role before the keeper does. */
+bool
+incumbent_awaits_promotion(const struct database *database, struct moment now)
+{
+	return record_names_another(database) &&
+	       !moment_is_due(
+		   database->incumbent.promoted_since, HANDED_OVER_MS, now) &&
+	       !PEERS_ANY(report, &database->peers, now,
+		   report->node != database->self && report_is_primary(report));
 }
 
 bool
@@ -115,8 +136,9 @@ incumbent_is_usurper(const struct database *database, struct moment now)
 void
 incumbent_on_monitor(struct database *database, struct moment now)
 {
-	(void)moment_lasted_ms(
-	    &database->incumbent.usurps_since, usurps(database), now);
+	(void)moment_lasted_ms(&database->incumbent.usurps_since,
+	    usurps(database) && !incumbent_awaits_promotion(database, now),
+	    now);
 }
 
 void
@@ -124,6 +146,8 @@ incumbent_tick(struct database *database, struct moment now)
 {
 	const struct promotion_run *run = &database->promotion_run;
 
+	(void)moment_lasted_ms(
+	    &database->incumbent.promoted_since, usurps(database), now);
 	if (!usurps(database))
 		database->incumbent.usurps_since = MOMENT_UNSET;
 	if (!database->is_registered ||

@@ -11,8 +11,9 @@
  *
  * The keeper requests no grant for a server that was promoted by hand in place
  * of the recorded primary. Until a monitor has shown its role, Pacemaker may
- * still promote it. Afterwards it must lose its score to be demoted, because
- * Pacemaker accepts its role if the resource was unmanaged.
+ * still promote it, so the monitors wait with that if there is no other
+ * primary. Afterwards it must lose its score to be demoted, because Pacemaker
+ * accepts its role if the resource was unmanaged.
  */
 #ifndef KEEPER_FEATURES_HANDOVER_INCUMBENT_H
 #define KEEPER_FEATURES_HANDOVER_INCUMBENT_H
@@ -29,14 +30,20 @@ struct incumbent {
 	 * is the term of the standbys that stream from it; 0: unknown. */
 	uint64_t term;
 	/*
-	 * When a monitor first found this server as a primary although the
-	 * record names another node; unset if it is no such primary.
+	 * Since when this server is a primary although the record names another
+	 * node, and when a monitor first showed that; unset if it is no such
+	 * primary.
 	 */
-	struct moment usurps_since;
+	struct moment promoted_since, usurps_since;
 };
 
 void incumbent_tick(struct database *database, struct moment now);
 void incumbent_on_monitor(struct database *database, struct moment now);
+
+/* True if a monitor must still report this server as a standby, should it be a
+ * primary. For another result Pacemaker would restart it. */
+bool incumbent_awaits_promotion(
+    const struct database *database, struct moment now);
 
 /* True if this server has run as a primary for some seconds although the record
  * names another node. */

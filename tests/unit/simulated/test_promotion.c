@@ -68,12 +68,13 @@ static struct by_hand {
 	int64_t pacemaker_ms; /* until Pacemaker acts */
 	/* When Pacemaker restarts the old primary. */
 	int64_t recovery_ms, search_ms;
+	bool is_monitored; /* the chosen server, before Pacemaker acts */
 } by_hand;
 
 /*
  * Both servers change their roles within their processes. The chosen standby is
  * not the successor. Pacemaker restarts the old primary after its monitor, and
- * promotes the new one before a monitor has reported its role.
+ * promotes the new one.
  */
 static void
 switch_over_by_hand(void)
@@ -96,6 +97,8 @@ switch_over_by_hand(void)
 		chosen->server.source = NULL;
 		chosen->server.role = ROLE_PRIMARY;
 	}
+	if (by_hand.is_monitored)
+		chosen->resource.monitor_at = world.now + REPORTED_MS;
 	world_pass(by_hand.pacemaker_ms);
 	world.unscheduled = 0;
 	CHECK(AWAIT(old->server.pid != cast.pid));
@@ -125,6 +128,15 @@ static void
 a_switchover_by_hand_survives_a_slow_pacemaker(void)
 {
 	run_by_hand((struct by_hand){ .pacemaker_ms = 8000 });
+}
+
+static void
+a_switchover_by_hand_survives_a_monitor_of_the_new_primary(void)
+{
+	for (int64_t ms = 0; ms <= 12000; ms += 3000)
+		run_by_hand((struct by_hand){ .pacemaker_ms = ms,
+		    .recovery_ms = 4000,
+		    .is_monitored = true });
 }
 
 static void
@@ -528,6 +540,7 @@ CHECK_CASES(old_commits_wait_until_a_standby_has_the_new_term,
     a_standby_that_was_promoted_by_hand_is_demoted,
     a_switchover_by_hand_survives_a_slow_promotion,
     a_switchover_by_hand_survives_a_slow_pacemaker,
+    a_switchover_by_hand_survives_a_monitor_of_the_new_primary,
     a_switchover_by_hand_waits_for_the_old_primary_to_start,
     a_switchover_by_hand_waits_for_a_keeper_to_find_its_server,
     a_crash_at_any_step_loses_no_commit_and_resets_no_node,

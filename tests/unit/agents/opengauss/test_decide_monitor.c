@@ -222,6 +222,19 @@ a_death_that_was_told_is_not_told_again(void)
 }
 
 static void
+a_primary_that_awaits_its_promotion_is_shown_only_to_a_probe(void)
+{
+	struct agent_facts facts = running(ROLE_PRIMARY);
+
+	facts.is_registered = facts.around.awaits_promotion = true;
+	CHECK_EQ(status(&facts), OCF_SUCCESS);
+	CHECK_EQ(decide_monitor(&facts, true, TRIES, &why).status,
+	    OCF_RUNNING_PROMOTED);
+	facts.around.awaits_promotion = false;
+	CHECK_EQ(status(&facts), OCF_RUNNING_PROMOTED);
+}
+
+static void
 what_the_keeper_complains_of_degrades_what_runs_well(void)
 {
 	struct agent_facts facts = running(ROLE_PRIMARY);
@@ -406,6 +419,7 @@ CHECK_CASES(a_silent_server_stays_if_a_restart_would_not_help,
     only_a_verdict_shortens_a_shutdown, a_deferred_start_never_fails_by_waiting,
     what_could_not_be_started_again_runs_and_says_so,
     a_death_that_was_told_is_not_told_again,
+    a_primary_that_awaits_its_promotion_is_shown_only_to_a_probe,
     what_the_keeper_complains_of_degrades_what_runs_well,
     what_the_keeper_complains_of_hides_nothing_worse,
     a_death_without_a_keeper_was_told_to_nobody,
