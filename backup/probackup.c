@@ -160,6 +160,7 @@ probackup_run(const struct instance *owner, const char *argv[],
 	ret_tool->on_line = probackup_read_line;
 	ret_tool->context = report;
 	ok = run(ret_tool, why);
+	ret_tool->env = NULL;
 	argv[0] = name; /* it had the full path, and the caller may free it */
 	return ok;
 }

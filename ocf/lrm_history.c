@@ -6,6 +6,7 @@
 
 #include "lib/await.h"
 #include "lib/run.h"
+#include "lib/text.h"
 #include "lib/why.h"
 #include "ocf/pacemaker.h"
 #include "ocf/xpath.h"
@@ -76,12 +77,12 @@ add_promoted(const struct xpath_element *pending, const char *resource,
 	if (sscanf(xpath_attribute(pending, "transition-key"),
 		"%d:%d:0:%36[0-9a-f-]", &action, &transition, uuid) != 3)
 		return why_fail(why, "its transition-key is invalid");
-	snprintf(key, sizeof(key), "-1:%d:8:%s", transition, uuid);
-	snprintf(path, sizeof(path),
+	TEXT_FORMAT(key, "-1:%d:8:%s", transition, uuid);
+	TEXT_FORMAT(path,
 	    NODE_STATE LRM_RESOURCES
 	    "[" LRM_LAST "[@call-id='-1' and @transition-key='%d:%d:0:%s']]",
 	    node_attribute(pending, "id"), action, transition, uuid);
-	snprintf(xml, sizeof(xml),
+	TEXT_FORMAT(xml,
 	    "<lrm_resource id='%s'><lrm_rsc_op id='%s_promoted_0' "
 	    "operation_key='%s_asyncmon_0' operation='asyncmon' "
 	    "transition-key='%s' transition-magic='0:8;%s' on_node='%s' "
@@ -127,9 +128,9 @@ correct_node(
 	XPATH_EACH (resource, state, LRM_RELOADED) {
 		const char *id = xpath_attribute(resource, "id");
 
-		snprintf(path, sizeof(path),
-		    NODE_STATE LRM_RELOADED "[@id='%s']", node_id, id);
-		snprintf(xml, sizeof(xml),
+		TEXT_FORMAT(
+		    path, NODE_STATE LRM_RELOADED "[@id='%s']", node_id, id);
+		TEXT_FORMAT(xml,
 		    "<lrm_resource id='%s'><lrm_rsc_op id='%s_last_0' "
 		    "operation_key='%s_promote_0' operation='promote'/>"
 		    "</lrm_resource>",
@@ -137,7 +138,7 @@ correct_node(
 		if (!modify(path, xml, deadline, why))
 			return false;
 	}
-	snprintf(path, sizeof(path), NODE_STATE LRM_OBSOLETE, node_id);
+	TEXT_FORMAT(path, NODE_STATE LRM_OBSOLETE, node_id);
 	return run(&deletion, why);
 }
 

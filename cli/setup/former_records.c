@@ -68,7 +68,7 @@ const struct envelope_command records_age_command = {
 static bool
 is_reported(void)
 {
-	struct keeper_status status;
+	SCOPED_STATUS status = { 0 };
 	bool is_found = false;
 	struct why why;
 
@@ -77,7 +77,6 @@ is_reported(void)
 	EACH_ELEMENT (database, status.databases)
 		is_found |= status_lookup_has_finding(
 		    database, FINDING_FOREIGN_RECORDS, NULL);
-	keeper_status_free(&status);
 	return is_found;
 }
 
