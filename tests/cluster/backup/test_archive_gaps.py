@@ -25,6 +25,8 @@ class Archiving(Backing):
         self.shell(self.other, f"mkdir {STORAGE}; gaussha backup setup {STORAGE} --keep 3 --yes "
                    f"--proofs off --at {time.strftime('%H:%M', time.localtime(time.time() - 3600))}")
         self.stage.end_writing()
+        # A gap in the backup's last second would leave no time that can be restored.
+        self.next_second()
 
     def sql(self, *statements):
         return database.sql(self.lab, self.primary, *statements, timeout=BACKUP_S)

@@ -42,6 +42,7 @@ class Install(unittest.TestCase):
                         "./share"], check=True)
         with open(f"{given}/{os.path.basename(SECRET)}", "w", encoding="ascii") as file:
             file.write("a secret\n")
+            os.fchmod(file.fileno(), 0o600)
         self.nodes = {}
         self.gateway = self.boot("gateway")
         # Otherwise the bridge uses the MAC address of a port, and loses it with that node.
