@@ -228,7 +228,7 @@ open_ha_addresses(void)
 	char *list = pstrdup(ListenAddresses);
 	struct peer peer;
 
-	listen_addresses_shown = strdup(ListenAddresses);
+	listen_addresses_shown = ListenAddresses;
 	for (host = strtok_r(list, ", ", &rest); host != NULL;
 	     host = strtok_r(NULL, ", ", &rest))
 		all = psprintf("%s,%s%s", all, INTERPOSE_HA_PREFIX, host);
@@ -239,7 +239,8 @@ open_ha_addresses(void)
 		if (strstr(all, host) == NULL)
 			all = psprintf("%s,%s", all, host);
 	}
-	override("listen_addresses", all);
+	/* An override would hide from pg_settings that the file has set it. */
+	ListenAddresses = strdup(all);
 }
 
 void
@@ -274,7 +275,7 @@ void
 settings_hide_ha_addresses(void)
 {
 	if (listen_addresses_shown != NULL)
-		override("listen_addresses", listen_addresses_shown);
+		ListenAddresses = listen_addresses_shown;
 }
 
 const char *
