@@ -369,10 +369,7 @@ struct request {
 /* Facts that an agent cannot observe on its node, from
  * registration_surroundings(). */
 struct answer_surroundings {
-	/*
-	 * The postmaster has died, and the keeper has just reported that to
-	 * Pacemaker.
-	 */
+	/* The keeper has just told Pacemaker of the postmaster's death. */
 	bool death_is_reported;
 	uint8_t task; /* enum request_task requested for this node */
 	/*
@@ -385,8 +382,7 @@ struct answer_surroundings {
 		/* ADDRESS_ACQUIRE: the address's former holder has just removed
 		 * it, or was fenced. */
 		bool is_vacated;
-		/* REGISTER: if the server is a primary, Pacemaker has yet to
-		 * promote it. */
+		/* REGISTER: a server that is a primary counts as a standby. */
 		bool awaits_promotion;
 	};
 	uint32_t nprimaries; /* reported primaries, including this node */
