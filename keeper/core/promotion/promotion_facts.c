@@ -264,20 +264,19 @@ is_awaited(const struct promotion_facts *facts,
 
 /*
  * True if the candidate is a primary already, as after gs_ctl switchover, and
- * Pacemaker is restarting the old one. The candidate does not count as
- * refusing, so it needs the old primary's position. A veto would make Pacemaker
+ * this is the old one, which may be restarting. The candidate does not count as
+ * refusing, so it needs the old primary's refusal. A veto would make Pacemaker
  * stop it.
  */
 static bool
-is_owner_starting(const struct database *database,
+is_owner_needed(const struct database *database,
     const struct promotion_verdict *verdict, const struct report *report)
 {
 	return observer_sees_primary(database) &&
 	       (verdict->veto == PROMOTION_TOO_FEW ||
 		   verdict->veto == PROMOTION_OWNER_ONLY) &&
 	       verdict->rule->owner.node == report->node &&
-	       report->has_database && !report->died &&
-	       !report_has_position(report);
+	       report->has_database && !report->died;
 }
 
 bool
@@ -295,7 +294,7 @@ promotion_facts_may_improve(const struct database *database,
 		    !(report->refusing && report_has_position(report)) &&
 		    !report->building && !report_is_primary(report) &&
 		    ((report->running && is_awaited(facts, verdict, report)) ||
-			is_owner_starting(database, verdict, report)) &&
+			is_owner_needed(database, verdict, report)) &&
 		    may_refuse_soon(database, report->node, now))
 			return true;
 	}

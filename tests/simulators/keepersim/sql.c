@@ -334,7 +334,7 @@ duration_ms(const struct db_worker_request *request, struct moment now)
 	if (request->operation == DB_WORKER_REFUSE)
 		return server->backlog > 0
 			   ? moment_left_ms(request->deadline, now)
-			   : world_between(20, 400);
+			   : world_between(20, 400) + here->slow_refusal_ms;
 	if (request->operation == DB_WORKER_NAME)
 		return world_between(20, 60) + (request->prove ? 100 : 0) +
 		       (request->from_nothing ? 500 : 0);

@@ -318,6 +318,7 @@ struct node {
 	int64_t keeper_starts_at, hangs_until;
 	int64_t
 	    finds_server_at; /* a search for the postmaster lasts until then */
+	int64_t slow_refusal_ms; /* is added to each refusal */
 	/* It crashes before this many further effects; 0: it does not. */
 	unsigned crashes_in;
 	enum crash crash;

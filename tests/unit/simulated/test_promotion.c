@@ -69,6 +69,8 @@ static struct by_hand {
 	/* When Pacemaker restarts the old primary. */
 	int64_t recovery_ms, search_ms;
 	bool is_monitored; /* the chosen server, before Pacemaker acts */
+	/* If not 0, no monitor finds the old primary before it is demoted. */
+	int64_t refusal_ms;
 } by_hand;
 
 /*
@@ -88,7 +90,8 @@ switch_over_by_hand(void)
 	old->server.role = ROLE_STANDBY;
 	old->server.is_idle = false;
 	old->server.recovery_ms = by_hand.recovery_ms;
-	old->resource.monitor_at = world.now;
+	old->slow_refusal_ms = by_hand.refusal_ms;
+	old->resource.monitor_at = by_hand.refusal_ms > 0 ? NEVER : world.now;
 	chosen->resource.monitor_at = NEVER;
 	chosen->server.promoted_at = NEVER;
 	world.unscheduled = by_hand.pacemaker_ms > 0 ? ~0U : 0;
@@ -101,7 +104,7 @@ switch_over_by_hand(void)
 		chosen->resource.monitor_at = world.now + REPORTED_MS;
 	world_pass(by_hand.pacemaker_ms);
 	world.unscheduled = 0;
-	CHECK(AWAIT(old->server.pid != cast.pid));
+	CHECK(by_hand.refusal_ms > 0 || AWAIT(old->server.pid != cast.pid));
 	old->finds_server_at = world.now + by_hand.search_ms;
 	CHECK(AWAIT(script_standby_serves() || chosen->server.pid != pid));
 	CHECK(script_serves(chosen));
@@ -143,6 +146,13 @@ static void
 a_switchover_by_hand_waits_for_the_old_primary_to_start(void)
 {
 	run_by_hand((struct by_hand){ .recovery_ms = 4000 });
+}
+
+static void
+a_switchover_by_hand_waits_for_a_slow_refusal_of_the_old_primary(void)
+{
+	for (int64_t ms = 500; ms <= 2500; ms += 1000)
+		run_by_hand((struct by_hand){ .refusal_ms = ms });
 }
 
 static void
@@ -542,6 +552,7 @@ CHECK_CASES(old_commits_wait_until_a_standby_has_the_new_term,
     a_switchover_by_hand_survives_a_slow_pacemaker,
     a_switchover_by_hand_survives_a_monitor_of_the_new_primary,
     a_switchover_by_hand_waits_for_the_old_primary_to_start,
+    a_switchover_by_hand_waits_for_a_slow_refusal_of_the_old_primary,
     a_switchover_by_hand_waits_for_a_keeper_to_find_its_server,
     a_crash_at_any_step_loses_no_commit_and_resets_no_node,
     a_primary_that_acknowledged_alone_is_awaited_until_it_is_promoted,
