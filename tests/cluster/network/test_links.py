@@ -39,6 +39,17 @@ class Links(Kept):
     def wait_status(self, holds, what):
         speed.limit(self.stage.wait(holds, 60, what), TOLD_S, f"the time until {what}")
 
+    def first_warning(self):
+        """The warning pauses while the fenced node is off."""
+        told = []
+
+        def is_told():
+            self.boot()
+            told.extend(self.link_warnings())
+            return told
+        self.wait_status(is_told, "gaussha status names the link")
+        return told[0]
+
     def boot(self):
         """Whoever is fenced is a machine that starts again, also into a broken network."""
         self.lab.revive(*self.stage.names)
@@ -56,8 +67,7 @@ class Links(Kept):
         """The link is broken from the one to the other."""
         with self.broken(f"one way from {one} to {other}") as until:
             self.lab.cut(one, other, one_way=True)
-            self.wait_status(self.link_warnings, "gaussha status names the link")
-            told = self.link_warnings()[0]
+            told = self.first_warning()
             self.assertIn(one, told)
             self.assertIn(other, told)
             self.let_it_boot(until)
@@ -107,7 +117,7 @@ class Links(Kept):
         time.sleep(UNFIT_S)
         with self.broken(f"one way from {left} to {without}, which has no database") as until:
             self.lab.cut(left, without, one_way=True)
-            self.wait_status(self.link_warnings, "gaussha status names the link")
+            self.first_warning()
             self.let_it_boot(until)
             self.at_work(without, "off")
 
