@@ -145,10 +145,11 @@ void
 incumbent_tick(struct database *database, struct moment now)
 {
 	const struct promotion_run *run = &database->promotion_run;
+	const bool is_usurping = usurps(database);
 
 	(void)moment_lasted_ms(
-	    &database->incumbent.promoted_since, usurps(database), now);
-	if (!usurps(database))
+	    &database->incumbent.promoted_since, is_usurping, now);
+	if (!is_usurping)
 		database->incumbent.usurps_since = MOMENT_UNSET;
 	if (!database->is_registered ||
 	    (!is_unrecorded(database) && !is_forgotten(database)) ||
