@@ -153,6 +153,8 @@ quorum_unit_remove(struct why *why)
  */
 #define ACTIVE_MS 15000
 #define PAUSE_MS  200
+/* How long the quorum device may need to decide about a node that has left. */
+#define DECISION_MS 3000
 
 static bool
 request_off(const char *node, const struct qdevice_occasion *occasion,
@@ -166,12 +168,7 @@ request_off(const char *node, const struct qdevice_occasion *occasion,
 		off.occasion = *occasion;
 		inquiry_describe_caller("quorum confirm", cause, sizeof(cause));
 	}
-	if (!keeper_confirm_off(off, ret_answer, why))
-		return false;
-	if (ret_answer->kind == ANSWER_DONE)
-		return true;
-	return why_fail(why, "%s cannot be confirmed as off: %s", node,
-	    ret_answer->why.text);
+	return keeper_confirm_off(off, ret_answer, why);
 }
 
 struct confirmation {
@@ -179,6 +176,14 @@ struct confirmation {
 	struct answer answer; /* describes what is being confirmed */
 	bool is_sent, is_active;
 };
+
+static bool
+is_allowed(const struct confirmation *confirmation, struct why *why)
+{
+	return confirmation->answer.kind == ANSWER_DONE ||
+	       why_fail(why, "%s cannot be confirmed as off: %s",
+		   confirmation->node, confirmation->answer.why.text);
+}
 
 /*
  * Prints what the administrator must verify before confirming that the node is
@@ -251,6 +256,11 @@ decide_confirmation(
 {
 	const struct confirmation *confirmation = context;
 
+	if (!is_allowed(confirmation, why))
+		return DRIVER_STEP(confirmation->answer.kind == ANSWER_WAITING
+				       ? DRIVER_WAIT
+				       : DRIVER_REFUSE,
+		    .timeout_ms = DECISION_MS);
 	if (!confirmation->is_sent)
 		return DRIVER_STEP(DRIVER_ACT);
 	if (confirmation->is_active)
@@ -272,8 +282,10 @@ send_confirmation(
 	struct confirmation *confirmation = context;
 
 	(void)step;
-	confirmation->is_sent = request_off(confirmation->node,
-	    &confirmation->answer.occasion, &confirmation->answer, why);
+	confirmation->is_sent =
+	    request_off(confirmation->node, &confirmation->answer.occasion,
+		&confirmation->answer, why) &&
+	    is_allowed(confirmation, why);
 	return confirmation->is_sent;
 }
 

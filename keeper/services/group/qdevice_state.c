@@ -300,6 +300,25 @@ qdevice_state_apply_limits(struct qdevice_state *state,
 	}
 }
 
+static unsigned
+off_of(const struct qdevice_vote *vote, uint32_t node)
+{
+	const struct qdevice_node *found =
+	    FIND_NODE(vote->nodes, MIN(vote->nnodes, QDEVICE_NODES_MAX), node);
+
+	return found != NULL ? found->off : QDEVICE_OFF_UNKNOWN;
+}
+
+/* Corosync reports a new ring a moment before the device decides about it. */
+static bool
+may_be_undecided(
+    const struct qdevice_state *state, uint32_t node, struct moment now)
+{
+	return !qdevice_state_has_recent_vote(state, now) ||
+	       !ring_equal(state->vote.ring, state->ring) ||
+	       off_of(&state->vote, node) == QDEVICE_OFF_NO_HELP;
+}
+
 /*
  * Returns why an administrator cannot confirm that the node is off, or NULL.
  * Fills in the answer with the time since the node's last message, and the time
@@ -325,11 +344,8 @@ refuse_off(const struct qdevice_state *state, const struct request *request,
 	const struct qdevice_vote *vote = &state->vote;
 	const struct qdevice_state_node *last =
 	    FIND_NODE(state->nodes, state->nnodes, node);
-	unsigned off = QDEVICE_OFF_UNKNOWN;
+	const unsigned off = off_of(vote, node);
 
-	for (unsigned i = MIN(vote->nnodes, QDEVICE_NODES_MAX); i-- > 0;)
-		if (vote->nodes[i].node == node)
-			off = vote->nodes[i].off;
 	if (!qdevice_state_has_recent_vote(state, now))
 		return "this node's quorum device does not answer";
 	if (off != QDEVICE_OFF_MAY_BE_SAID)
@@ -353,7 +369,9 @@ qdevice_state_confirm_off(const struct request *request, uint32_t node,
 	struct qdevice_confirmed *confirmed = &state->confirmed;
 
 	if (refusal != NULL) {
-		ret_answer->kind = ANSWER_REFUSED;
+		ret_answer->kind = may_be_undecided(state, node, now)
+				       ? ANSWER_WAITING
+				       : ANSWER_REFUSED;
 		return why_fail(&ret_answer->why, "%s", refusal);
 	}
 	if (!request->off.confirms)

@@ -71,10 +71,7 @@ class Vouched(unittest.TestCase):
             stage.lab.exec_(new, "pkill", "-CONT", "-x", "gausshad", check=True)
             wait_said("the other half may have gone on without this one")
             self.assertFalse(pair.quorate(new))
-            # The keeper refuses until the device has told it of this decision.
-            stage.lab.wait_until(lambda: stage.lab.exec_(
-                new, "gaussha", "quorum", "confirm", "--off", old, "--yes").returncode == 0,
-                10, "the confirmation is accepted", 0.05)
+            stage.lab.exec_(new, "gaussha", "quorum", "confirm", "--off", old, "--yes", timeout=60, check=True)
             judged = stage.judge(stage.settled("stalled", begun, old, lambda now: now == new))
             self.assertEqual((judged["violations"], judged["lost"]), ([], 0))
             stage.power_on(old)

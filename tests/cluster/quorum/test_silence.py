@@ -65,12 +65,6 @@ class Pair(Kept):
         self.stage.wait(lambda: not self.devices.quorate(node) if self.lab.is_on(node) else True,
                         30, f"{node} has no quorum")
 
-    def confirm_standby_off(self):
-        """The keeper refuses until it has the device's decision, a moment after Corosync."""
-        self.stage.wait(lambda: self.lab.exec_(self.primary, "gaussha", "quorum", "confirm", "--off",
-                                               self.standby, "--yes", timeout=60).returncode == 0,
-                        10, "the confirmation is accepted")
-
     def assert_serves(self, node):
         """Returns the clients' wait in seconds."""
         fault = self.stage.settled(self.id(), self.begun, self.primary, lambda new: new == node)
@@ -129,7 +123,8 @@ class Default(Pair):
 
     def test_writes_wait_for_a_silent_standby_until_it_is_confirmed_off(self):
         self.lose_standby()
-        self.confirm_standby_off()
+        self.lab.exec_(self.primary, "gaussha", "quorum", "confirm", "--off", self.standby, "--yes",
+                       timeout=60, check=True)
         self.assert_serves(self.primary)
 
     @pytest.mark.speed
@@ -148,7 +143,8 @@ class LostRecord(Pair):
     def test_only_force_gives_up_the_commits_of_a_node_that_served_alone(self):
         self.lab.power_off(self.standby)
         self.wait_given_up(self.primary)
-        self.confirm_standby_off()
+        self.lab.exec_(self.primary, "gaussha", "quorum", "confirm", "--off", self.standby, "--yes",
+                       timeout=60, check=True)
         self.assert_serves(self.primary)
         self.lab.power_off(self.primary)
         self.lab.power_on(self.primary, services=False)

@@ -20,6 +20,7 @@ static const char *const ids[] = { "clock", "single_copy" };
 static struct host {
 	unsigned primary; /* 1 for n1; 0: none */
 	unsigned npromotions;
+	unsigned nundecided; /* answers before the quorum device's decision */
 	bool is_draining, is_confirmed, is_active;
 	bool is_accepted[2];
 } cluster, *host;
@@ -129,6 +130,11 @@ client_ask(const struct request *request, struct moment deadline,
 	      IS_STR(request->off.node, "n1"));
 	*ret_answer = (struct answer){ .kind = host->is_active ? ANSWER_REFUSED
 							       : ANSWER_DONE };
+	if (host->nundecided > 0) {
+		host->nundecided--;
+		ret_answer->kind = ANSWER_WAITING;
+		why_set(&ret_answer->why, "the device is undecided");
+	}
 	host->is_confirmed |= request->off.confirms;
 	return CLIENT_ANSWERED;
 }
@@ -252,6 +258,13 @@ a_node_is_confirmed_as_off(void)
 }
 
 static void
+a_confirmation_waits_for_the_quorum_device(void)
+{
+	cluster.nundecided = 5;
+	a_node_is_confirmed_as_off();
+}
+
+static void
 findings_are_accepted_and_shown_again(void)
 {
 	command = command_accept;
@@ -268,4 +281,5 @@ CHECK_CASES(a_switchover_happens_once,
     a_dry_run_has_the_reason_of_the_switchover,
     a_switchover_that_waits_leaves_the_writes_on,
     a_forced_promotion_happens_once, a_node_is_confirmed_as_off,
+    a_confirmation_waits_for_the_quorum_device,
     findings_are_accepted_and_shown_again)

@@ -96,7 +96,9 @@ every_obstacle_has_its_sentence(void)
 		CHECK(!ask(2));
 		if (off == QDEVICE_OFF_MAY_BE_SAID)
 			continue;
-		CHECK_EQ(answer.kind, ANSWER_REFUSED);
+		CHECK_EQ(answer.kind, off == QDEVICE_OFF_NO_HELP
+					  ? ANSWER_WAITING
+					  : ANSWER_REFUSED);
 		CHECK_GT(strlen(answer.why.text), 10);
 	}
 	begin(QDEVICE_OFF_MAY_BE_SAID);
@@ -116,10 +118,19 @@ a_silent_device_gets_no_confirmation(void)
 {
 	begin(QDEVICE_OFF_MAY_BE_SAID);
 	qdevice_state.voted_at = at(50000);
-	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_REFUSED));
+	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_WAITING));
+}
+
+static void
+a_refusal_for_an_earlier_ring_is_not_final(void)
+{
+	begin(QDEVICE_OFF_IS_HERE);
+	qdevice_state.ring = (struct ring){ 1, 48 };
+	CHECK(!ask(2) && IS_EQ(answer.kind, ANSWER_WAITING));
 }
 
 CHECK_CASES(it_is_asked_about_and_then_said,
     what_was_said_ends_with_its_situation, every_obstacle_has_its_sentence,
     a_keeper_without_its_messages_cannot_date_the_loss,
-    a_silent_device_gets_no_confirmation)
+    a_silent_device_gets_no_confirmation,
+    a_refusal_for_an_earlier_ring_is_not_final)
