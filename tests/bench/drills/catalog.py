@@ -46,6 +46,7 @@ class Drill:
     effect: str
     foreign_steps: tuple = ()   # (name, seconds at most)
     kills_pacemaker: bool = False
+    promotes_its_node: bool = False
 
     def as_logged(self, node, lines_with):
         """Pacemaker's controller may exit when it loses another daemon of Pacemaker.  If the
@@ -172,7 +173,7 @@ def commands():
         yield Drill("pcs cluster stop", on, typed("pcs cluster stop", "pcs cluster start"), effect)
         yield Drill("pcs node standby", on, typed("pcs node standby", "pcs node unstandby"), effect)
     yield Drill("gs_ctl stop", "standby", gs_ctl("stop"), "none")
-    yield Drill("gs_ctl switchover", "standby", gs_ctl("switchover"), "failover")
+    yield Drill("gs_ctl switchover", "standby", gs_ctl("switchover"), "failover", promotes_its_node=True)
     yield Drill("gs_ctl failover", "standby", gs_ctl("failover"), "none")
     yield Drill("pcs resource restart", "primary", typed("pcs resource restart db-clone"), "outage")
 

@@ -65,6 +65,8 @@ def play(stage, drill):
     drill = drill.as_logged(node, log.anywhere)
     if drill.effect == "none":
         assert fault.new == fault.old, "the primary has moved"
+    if drill.promotes_its_node:
+        assert fault.new == node
     limit_wait(stage, drill, judged, length_s)
 
 

@@ -62,6 +62,33 @@ a_standby_that_was_promoted_by_hand_is_demoted(void)
 	script_run(&config, promote_by_hand);
 }
 
+/* Pacemaker promotes no server, and only runs its monitors. */
+static void
+promote_by_hand_in_vain(void)
+{
+	struct node *usurper = cast.standbys[0];
+	const struct answer *answer = &usurper->resource.answer;
+
+	world.unscheduled = ~0U;
+	node_power_off(cast.primary, 50000);
+	usurper->server.source = NULL;
+	usurper->server.role = ROLE_PRIMARY;
+	CHECK(AWAIT(answer->around.awaits_promotion));
+	CHECK(STAYS(answer->around.awaits_promotion, 20000));
+	CHECK(AWAIT(!answer->around.awaits_promotion));
+	CHECK(server_is_primary(usurper));
+	world.unscheduled = 0;
+	CHECK(AWAIT(script_standby_serves()));
+}
+
+static void
+monitors_hide_a_promotion_by_hand_only_for_a_while(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, promote_by_hand_in_vain);
+}
+
 /* The times within a gs_ctl switchover. */
 static struct by_hand {
 	int64_t promotion_ms; /* of the chosen server */
@@ -69,8 +96,9 @@ static struct by_hand {
 	/* When Pacemaker restarts the old primary. */
 	int64_t recovery_ms, search_ms;
 	bool is_monitored; /* the chosen server, before Pacemaker acts */
-	/* If not 0, no monitor finds the old primary before it is demoted. */
-	int64_t refusal_ms;
+	/* No monitor finds the old primary before it is demoted. */
+	bool is_not_restarted;
+	int64_t refusal_ms; /* of the old primary, to follow any other */
 } by_hand;
 
 /*
@@ -91,7 +119,7 @@ switch_over_by_hand(void)
 	old->server.is_idle = false;
 	old->server.recovery_ms = by_hand.recovery_ms;
 	old->slow_refusal_ms = by_hand.refusal_ms;
-	old->resource.monitor_at = by_hand.refusal_ms > 0 ? NEVER : world.now;
+	old->resource.monitor_at = by_hand.is_not_restarted ? NEVER : world.now;
 	chosen->resource.monitor_at = NEVER;
 	chosen->server.promoted_at = NEVER;
 	world.unscheduled = by_hand.pacemaker_ms > 0 ? ~0U : 0;
@@ -104,7 +132,7 @@ switch_over_by_hand(void)
 		chosen->resource.monitor_at = world.now + REPORTED_MS;
 	world_pass(by_hand.pacemaker_ms);
 	world.unscheduled = 0;
-	CHECK(by_hand.refusal_ms > 0 || AWAIT(old->server.pid != cast.pid));
+	CHECK(by_hand.is_not_restarted || AWAIT(old->server.pid != cast.pid));
 	old->finds_server_at = world.now + by_hand.search_ms;
 	CHECK(AWAIT(script_standby_serves() || chosen->server.pid != pid));
 	CHECK(script_serves(chosen));
@@ -152,7 +180,8 @@ static void
 a_switchover_by_hand_waits_for_a_slow_refusal_of_the_old_primary(void)
 {
 	for (int64_t ms = 500; ms <= 2500; ms += 1000)
-		run_by_hand((struct by_hand){ .refusal_ms = ms });
+		run_by_hand((struct by_hand){
+		    .is_not_restarted = true, .refusal_ms = ms });
 }
 
 static void
@@ -548,6 +577,7 @@ CHECK_CASES(old_commits_wait_until_a_standby_has_the_new_term,
     a_restarted_keeper_gives_up_an_unused_grant,
     a_slow_promotion_keeps_its_score_until_the_address_is_up,
     a_standby_that_was_promoted_by_hand_is_demoted,
+    monitors_hide_a_promotion_by_hand_only_for_a_while,
     a_switchover_by_hand_survives_a_slow_promotion,
     a_switchover_by_hand_survives_a_slow_pacemaker,
     a_switchover_by_hand_survives_a_monitor_of_the_new_primary,
