@@ -16,6 +16,8 @@ pytestmark = pytest.mark.real
 
 # With degraded_tries=2, a primary whose logins hang fails within this time.
 VERDICT_S = 30
+# The crashed server starts again only after its dump of several gigabytes.
+DUMP_S = 600
 # Opens sessions that run a statement, until a login fails.  Prints why, and keeps them.
 CROWD = """
 import psycopg2, sys
@@ -95,7 +97,7 @@ class RealPair(Healing):
             self.primary, "sh", "-c", f"chmod 400 {control}; psql -h {database.SOCKETS} -p {database.PORT} "
             f"postgres -c checkpoint; chmod 600 {control}", user=database.OWNER)
         fault = self.stage.settled("PANIC", begun, self.primary, lambda new: new != self.primary)
-        print(f"[PANIC: clients waited {self.assert_healed(fault)['silence_s']} s] ")
+        print(f"[PANIC: clients waited {self.assert_healed(fault, DUMP_S)['silence_s']} s] ")
         self.assert_nobody_was_fenced()
         self.assertTrue(self.logged(self.primary, f"process {self.server} remains until its dump"))
         self.assertFalse(self.logged(self.primary, "the standby has ended"))
