@@ -292,6 +292,7 @@ halt(struct agent_observer *observer, enum halt_until until,
 {
 	const struct instance *instance = &observer->instance;
 	enum patience patience = halt_patience(observer);
+	bool was_starting;
 	pid_t pid;
 
 	observe_close(observer);
@@ -300,7 +301,8 @@ halt(struct agent_observer *observer, enum halt_until until,
 	 * Otherwise the keeper would regard the server that has just started as
 	 * a new run, and its end as a crash.
 	 */
-	if (end_starter(observer, share_of_time(deadline, 20)))
+	was_starting = end_starter(observer, share_of_time(deadline, 20));
+	if (was_starting)
 		keeper_stand_down(observer, deadline);
 	end_helper(observer);
 	if (process_find(instance, &pid) == PROCESS_ABSENT)
@@ -317,7 +319,13 @@ halt(struct agent_observer *observer, enum halt_until until,
 		log_warning(
 		    "The database in %s has not answered its monitors: it is killed",
 		    instance->datadir);
-	else if (patience == PATIENCE_SHORT)
+	/*
+	 * The shutdown of a starting server hangs if a thread that has just
+	 * begun misses its signal. It has nothing to save, except unlogged
+	 * rows.
+	 */
+	else if (patience == PATIENCE_SHORT ||
+		 (was_starting && !unlogged_files_exist(instance)))
 		ask_to_stop(instance, until,
 		    moment_within(deadline, SHORT_PATIENCE_MS));
 	else

@@ -75,6 +75,24 @@ def test_a_server_that_failed_by_silence_is_not_asked_to_stop(bed):
     assert "has not answered its monitors: it is killed" in read(n1.log)
 
 
+def test_a_shutdown_that_hangs_in_a_starting_server_delays_no_stop(bed):
+    n1, _ = cluster(bed, 2)
+    former = n1.postmaster()
+    # The start does not end before a login has.
+    n1.write("postgresql.conf", read(f"{n1.datadir}/postgresql.conf") + "\npre_auth_delay = 60\n")
+    expect(n1.agent("demote"), OK)
+    wait_for("the server starts again", lambda: n1.postmaster() not in (0, former))
+
+    def checkpointers():
+        return [pid for pid in n1.processes() if "checkpointer" in read(f"/proc/{pid}/cmdline")]
+    wait_for("it has a checkpointer", checkpointers)
+    os.kill(checkpointers()[0], signal.SIGSTOP)
+    # The full patience would be over half an hour.
+    expect(n1.agent("stop", timeout=3600), OK)
+    assert not n1.processes()
+    assert "A fast stop did not end the database" in read(n1.log)
+
+
 def test_the_start_after_a_hang_does_not_wait_for_a_login_while_a_failover_waits(bed):
     n1, _ = cluster(bed, 2)
     n1.kill(signal.SIGSTOP)
