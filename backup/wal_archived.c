@@ -315,6 +315,7 @@ wal_archived_find_gap(
     const struct archived_wal *archive, struct archived_gap *ret_gap)
 {
 	struct lsn wanted = { 0 };
+	time_t former_s = 0;
 
 	*ret_gap = (struct archived_gap){ 0 };
 	for (size_t i = count_notes(archive); i < archive->n; i++) {
@@ -324,11 +325,13 @@ wal_archived_find_gap(
 		if (wanted.bytes == 0)
 			wanted = file->begin;
 		gap = wal_archived_gap_before(file, wanted);
+		gap.narrowed_s = former_s > file->time ? former_s : 0;
 		if (gap.nmissing != 0)
 			*ret_gap = gap;
-		if (!file->is_damaged)
-			wanted.bytes =
-			    file->begin.bytes + WAL_ARCHIVE_FILE_BYTES;
+		if (file->is_damaged)
+			continue;
+		wanted.bytes = file->begin.bytes + WAL_ARCHIVE_FILE_BYTES;
+		former_s = file->time;
 	}
 }
 

@@ -54,6 +54,8 @@ struct archived_gap {
 	/* The first missing or damaged file, and the first after the gap. */
 	char first[WAL_ARCHIVE_NAME_MAX], next[WAL_ARCHIVE_NAME_MAX];
 	time_t time; /* a backup that began later needs none of these files */
+	/* When the file before the gap arrived, if after the next one; or 0. */
+	time_t narrowed_s;
 };
 
 /* Lists the directory with the owner's rights. Returns false if that fails; the

@@ -12,6 +12,8 @@
 
 #define ARCHIVE_MS  5000
 #define RESPONSE_MS 10000
+/* A new primary may archive older WAL, up to the files that are there. */
+#define CLOSING_S 60
 
 static void
 find_gap(const struct instance *instance, const void *directory,
@@ -41,6 +43,8 @@ observe_archive(const struct instance *instance, const char *directory,
 		return;
 	(void)owner_call(instance, find_gap, directory, moment_in(ARCHIVE_MS),
 	    gap, sizeof(*gap));
+	if (gap->narrowed_s > time(NULL) - CLOSING_S)
+		*gap = (struct archived_gap){ 0 };
 	gap->first[sizeof(gap->first) - 1] = '\0';
 	gap->next[sizeof(gap->next) - 1] = '\0';
 }

@@ -788,8 +788,9 @@ static void
 a_gap_in_the_archive_is_a_fault(void)
 {
 	all_is_well();
-	facts.databases[0].archive_gap = (struct archived_gap){ 3,
-		"000000010000000000000002", "000000010000000000000005", 100 };
+	facts.databases[0].archive_gap =
+	    (struct archived_gap){ 3, "000000010000000000000002",
+		    "000000010000000000000005", 100, 0 };
 	CHECK(finds(SEVERITY_FAULT, "db", "000000010000000000000002 is missing",
 	    "make a new base backup"));
 }

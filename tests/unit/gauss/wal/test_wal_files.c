@@ -186,6 +186,22 @@ the_newest_gap_is_found(void)
 }
 
 static void
+a_gap_tells_when_older_wal_has_narrowed_it(void)
+{
+	struct archived_gap gap;
+
+	scratch = scratch_make();
+	add(WAL "0001", 100);
+	add(WAL "0005", 200);
+	wal_archived_find_gap(&archive, &gap);
+	CHECK(IS_EQ(gap.nmissing, 3) && IS_EQ(gap.narrowed_s, 0));
+	add(WAL "0002", 300);
+	wal_archived_find_gap(&archive, &gap);
+	CHECK(IS_EQ(gap.nmissing, 2) && IS_EQ(gap.narrowed_s, 300));
+	finish();
+}
+
+static void
 the_first_restore_after_a_time_is_found(void)
 {
 	scratch = scratch_make();
@@ -249,7 +265,8 @@ the_files_are_counted(void)
 	scratch_drop(&tree);
 }
 
-CHECK_CASES(the_oldest_wal_is_not_behind_a_missing_or_recycled_file,
+CHECK_CASES(a_gap_tells_when_older_wal_has_narrowed_it,
+    the_oldest_wal_is_not_behind_a_missing_or_recycled_file,
     the_first_file_that_waits_says_how_far_the_archive_is,
     complete_files_behind_the_archives_end_are_marked_again,
     the_directory_is_found_in_a_command, the_newest_gap_is_found,
