@@ -49,6 +49,7 @@ find_unsafe_failover(const struct database *database, struct moment now,
 	bool is_overdue =
 	    !has_primary &&
 	    database->result_watch.results.primary.ms >= RESULT_MS;
+	const struct record *record = view_last_record(&database->view);
 	static struct forecast_facts facts;
 	struct finding *finding;
 	struct why why;
@@ -67,8 +68,12 @@ find_unsafe_failover(const struct database *database, struct moment now,
 	else
 		finding = findings_raise_on(findings, FINDING_NO_PRIMARY, "",
 		    "there is no primary: %s: %s", database->name, why.text);
-	findings_set_remedy(finding,
-	    "gaussha status; crm_mon -1   # shows why a database does not run");
+	if (has_primary && record != NULL && record->paused)
+		findings_set_remedy(
+		    finding, "gaussha resume   # when the maintenance is over");
+	else
+		findings_set_remedy(finding,
+		    "gaussha status; crm_mon -1   # shows why a database does not run");
 }
 
 /*

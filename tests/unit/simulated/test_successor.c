@@ -209,6 +209,23 @@ is_announced(const char *words)
 }
 
 static void
+pause_promotions(void)
+{
+	CHECK(script_set_pause(cast.primary, true));
+	CHECK(AWAIT(is_announced("failover_unsafe")));
+	CHECK(is_announced("gaussha resume   #"));
+	CHECK(script_set_pause(cast.primary, false));
+}
+
+static void
+the_remedy_for_a_pause_is_to_resume(void)
+{
+	struct sim_config config = world_usual_config();
+
+	script_run(&config, pause_promotions);
+}
+
+static void
 filter_all_streams_while_idle(void)
 {
 	become_idle();
@@ -258,7 +275,8 @@ the_history_says_why_another_node_was_promoted(void)
 	run(crash_before_the_successor_has_the_last_wal);
 }
 
-CHECK_CASES(the_test_of_a_healthy_stream_takes_a_moment,
+CHECK_CASES(the_remedy_for_a_pause_is_to_resume,
+    the_test_of_a_healthy_stream_takes_a_moment,
     a_switchover_and_its_trial_refuse_a_cut_standby_of_an_idle_primary,
     an_idle_primary_hands_over_to_the_standby_that_gets_its_wal,
     a_failed_probe_makes_an_idle_primary_test_the_stream,
