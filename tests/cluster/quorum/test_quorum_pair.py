@@ -134,8 +134,10 @@ class Guarded(Kept):
         self.assertFalse(self.lab.is_on(self.primary))
         self.stage.power_on(self.primary)
 
+    @pytest.mark.alone
     def test_the_primary_serves_on_when_all_services_of_its_standby_are_stopped(self):
-        """The primary's device gets its new ring late, as on a busy host."""
+        """The primary's device gets its new ring late, as on a busy host.  It rightly gives up
+        if the standby's services need more than a second to stop."""
         postmaster = self.stage.postmaster(self.primary)
         self.shell(self.standby, "systemctl stop pacemaker")
         self.shell(self.primary, "kill -STOP $(pgrep -x gaussha-vote)")
