@@ -47,8 +47,7 @@ first_time_s(const struct backup *backup)
 
 /*
  * Advances *span, which is all zeros at first, to the next time span that can
- * be restored. Without a primary the last span ends with the archive, because
- * only a primary can still archive the latest commits.
+ * be restored. Unless a primary archives, the last span ends with the archive.
  */
 static bool
 next_span(const struct backup_listing *listing, struct backup_span *span)
@@ -56,7 +55,8 @@ next_span(const struct backup_listing *listing, struct backup_span *span)
 	if ((span->from_s != 0 && span->limit == SPAN_LIMIT_PRESENT) ||
 	    !decide_span_after(&listing->choice, span->until_s, span))
 		return false;
-	if (span->limit == SPAN_LIMIT_PRESENT && !listing->facts->has_primary)
+	if (span->limit == SPAN_LIMIT_PRESENT &&
+	    !decide_backup_is_archiving(listing->facts))
 		span->until_s = MIN(MIN(span->until_s, listing->archived_s),
 		    decide_span_present_reach(&listing->choice));
 	return span->until_s >= span->from_s;
@@ -178,6 +178,10 @@ print_span(const struct backup_listing *listing, const struct backup_span *span,
 	else if (span->limit == SPAN_LIMIT_PROMOTION)
 		output_line_format(out,
 		    "Can be restored: %s to %s (then a promotion may have lost commits)",
+		    from, until);
+	else if (listing->facts->is_archive_off)
+		output_line_format(out,
+		    "Can be restored: %s to %s (then the archive was ended)",
 		    from, until);
 	else if (listing->facts->has_primary && listing->archived_s == 0)
 		output_line_format(

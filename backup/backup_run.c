@@ -65,7 +65,8 @@ bool
 backup_run_observe_data(struct backup_run *run,
     const struct cib_database *resource, struct why *why)
 {
-	struct conf_setting hot = { .name = "hot_standby" };
+	struct conf_setting settings[] = { { .name = "hot_standby" },
+		{ .name = "archive_mode" } };
 
 	if (!cib_database_has_run(resource) || run->facts.node[0] == '\0')
 		return why_fail(why,
@@ -77,9 +78,12 @@ backup_run_observe_data(struct backup_run *run,
 	run->facts.restored_s = resource->restored_s;
 	run->facts.upgrade = resource->upgrade;
 	run->facts.release = upgrade_store_number(&run->storage.owner, ".");
-	run->facts.is_cold = conf_file_read(&run->storage.owner,
-				 "postgresql.conf", &hot, 1, NULL) &&
-			     conf_value_is_off(hot.value);
+	const bool is_read = conf_file_read(&run->storage.owner,
+	    "postgresql.conf", settings, G_N_ELEMENTS(settings), NULL);
+
+	run->facts.is_cold = is_read && conf_value_is_off(settings[0].value);
+	run->facts.is_archive_off =
+	    is_read && !conf_value_is_on(settings[1].value);
 	return true;
 }
 

@@ -57,7 +57,8 @@ list(const struct arguments *arguments)
 	ok = ok &&
 	     wal_ends_read(owner,
 		 &(struct wal_ends_request){ directory, &archive,
-		     run->facts.restored_s, !run->facts.has_primary },
+		     run->facts.restored_s,
+		     !decide_backup_is_archiving(&run->facts) },
 		 &ends) &&
 	     backup_list_print(run->database, &run->facts, &archive, &ends,
 		 arguments->json, stdout);

@@ -33,7 +33,8 @@ struct backup_facts {
 	bool has_primary;
 	bool
 	    is_cold; /* hot_standby is off, so a standby refuses gs_probackup */
-	bool has_rebuild; /* a node is being rebuilt, or waits for that */
+	bool is_archive_off; /* archive_mode is off in this node's settings */
+	bool has_rebuild;    /* a node is being rebuilt, or waits for that */
 	/* The nodes that are online and have the database. */
 	size_t nnodes;
 	struct run_node nodes[PARTITION_NODES_MAX];
@@ -63,6 +64,13 @@ const struct backup *decide_backup_newest(const struct backup_facts *facts);
  * running, so an attempt without an end time counts as interrupted.
  */
 struct backup_result decide_backup_result(const struct backup_facts *facts);
+
+/* Returns true if a primary can still archive the latest commits. */
+static inline bool
+decide_backup_is_archiving(const struct backup_facts *facts)
+{
+	return facts->has_primary && !facts->is_archive_off;
+}
 
 /* Returns true if there is no good backup since the setup or the last enum
  * backup_event. */

@@ -36,7 +36,7 @@ close_file(const struct instance *instance,
 	const char *const statements[] = { "set statement_timeout = 0",
 		"set synchronous_commit = local", "select txid_current()",
 		mark[0] != '\0' ? point : NULL, NULL };
-	struct session_value position;
+	struct session_value mode, position;
 
 	for (const char *const *sql = statements; *sql != NULL; sql++)
 		if (session == NULL ||
@@ -47,6 +47,12 @@ close_file(const struct instance *instance,
 		    !session_execute(
 			session, deadline, "select txid_current()", NULL))
 			return true;
+	if (!session_ask_value(
+		session, deadline, "show archive_mode", &mode, why))
+		return false;
+	if (strcmp(mode.text, "off") == 0)
+		return why_fail(
+		    why, "it archives no WAL, because archive_mode is off");
 	if (!session_ask_value(
 		session, deadline, "select pg_switch_xlog()", &position, why))
 		return false;

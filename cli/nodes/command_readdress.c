@@ -319,7 +319,7 @@ print_left(const struct readdress_job *job)
 	output_line(stdout,
 	    "  - change the interfaces, DNS, /etc/hosts, clients, load balancers and monitoring");
 	output_line(stdout,
-	    "  - run this command on every node, then pcs cluster start --all and gaussha start");
+	    "  - run this command on every node; then on one: pcs cluster enable --all, pcs cluster start --all, gaussha start, and with TLS gaussha tls renew --apply");
 }
 
 static bool

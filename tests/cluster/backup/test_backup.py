@@ -316,4 +316,6 @@ class Backups(Backing):
         self.assertIn("No WAL is archived", self.shell(self.primary, ask.format("yes")))
         self.stage.wait(lambda: not self.is_growing(), 90, "the primary does not archive")
         self.assertIn("No WAL is archived", self.shell(self.other, "gaussha backup off --end-archive"))
-        self.assertTrue(self.listed()["restorable"])
+        listed = self.listed()
+        self.assertLessEqual(listed["restorable"][-1]["latest"], listed["archived"])
+        self.assertIn("it archives no WAL", self.shell(self.other, "gaussha backup events"))

@@ -51,6 +51,14 @@ without_a_primary_the_span_ends_before_the_last_commit(void)
 	CHECK_HAS(listed(105, false), "Can only be tried: ");
 }
 
+static void
+the_span_ends_with_an_archive_that_was_ended(void)
+{
+	facts.has_primary = facts.is_archive_off = true;
+	CHECK_HAS(listed(650, true), "\"until\":650,\"latest\":650,");
+	CHECK_HAS(listed(650, false), "(then the archive was ended)");
+}
+
 /* Each backup has 20 WAL files, and a restore has followed the middle one. */
 static clock_t
 time_storage(unsigned n)
@@ -141,7 +149,8 @@ the_ends_of_the_histories_take_linear_time(void)
 	CHECK_LT(time_histories(3000), 150 * few);
 }
 
-CHECK_CASES(the_ends_of_the_histories_take_linear_time,
+CHECK_CASES(the_span_ends_with_an_archive_that_was_ended,
+    the_ends_of_the_histories_take_linear_time,
     the_list_a_choice_and_retention_take_linear_time,
     until_is_the_last_archived_wal_as_in_0_7_0,
     without_a_primary_the_span_ends_before_the_last_commit)
