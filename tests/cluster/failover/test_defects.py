@@ -194,7 +194,7 @@ class Device(Defects):
 
     def test_no_takeover_is_promised_without_the_quorum_device(self):
         self.shell(self.first, "systemctl stop gaussha-quorumd", None)
-        self.await_status("systemctl enable --now gaussha-quorumd   # on that node")
+        self.await_status("systemctl enable --now gaussha-quorumd # on that node")
         for node in self.stage.names:
             self.assertIn("but nobody if its node died: the quorum device (gaussha-quorumd) "
                           f"does not run on {self.first}", self.outlook(node))
