@@ -12,19 +12,11 @@
 #include "lib/id_list.h"
 #include "lib/why.h"
 
-/*
- * The age that is reported for the last message of a node that has never sent
- * one. It is longer than any lease.
- */
+/* The reported age of a message that never came; longer than any lease. */
 #define NEVER_MS INT64_C(86400000)
-/*
- * The quorum device counts as silent after this time; it normally sends several
- * votes a second.
- */
+/* The device votes several times a second; after this it counts as silent. */
 #define SILENT_MS 3000
-/*
- * A node that was frozen needs at most this long to read its queued messages.
- */
+/* A node that was frozen reads its queued messages within this time. */
 #define QUEUED_MS 500
 /*
  * A longer pause between another node's messages is a silence; a keeper reports
@@ -300,25 +292,6 @@ qdevice_state_apply_limits(struct qdevice_state *state,
 	}
 }
 
-static unsigned
-off_of(const struct qdevice_vote *vote, uint32_t node)
-{
-	const struct qdevice_node *found =
-	    FIND_NODE(vote->nodes, MIN(vote->nnodes, QDEVICE_NODES_MAX), node);
-
-	return found != NULL ? found->off : QDEVICE_OFF_UNKNOWN;
-}
-
-/* Corosync reports a new ring a moment before the device decides about it. */
-static bool
-may_be_undecided(
-    const struct qdevice_state *state, uint32_t node, struct moment now)
-{
-	return !qdevice_state_has_recent_vote(state, now) ||
-	       !ring_equal(state->vote.ring, state->ring) ||
-	       off_of(&state->vote, node) == QDEVICE_OFF_NO_HELP;
-}
-
 /*
  * Returns why an administrator cannot confirm that the node is off, or NULL.
  * Fills in the answer with the time since the node's last message, and the time
@@ -326,7 +299,8 @@ may_be_undecided(
  */
 static const char *
 refuse_off(const struct qdevice_state *state, const struct request *request,
-    uint32_t node, struct moment now, struct answer *answer)
+    uint32_t node, struct moment now, struct answer *answer,
+    bool *ret_may_change)
 {
 	static const char *const texts[] = {
 		[QDEVICE_OFF_UNKNOWN] = "the quorum device knows no such node",
@@ -344,9 +318,15 @@ refuse_off(const struct qdevice_state *state, const struct request *request,
 	const struct qdevice_vote *vote = &state->vote;
 	const struct qdevice_state_node *last =
 	    FIND_NODE(state->nodes, state->nnodes, node);
-	const unsigned off = off_of(vote, node);
+	const struct qdevice_node *found =
+	    FIND_NODE(vote->nodes, MIN(vote->nnodes, QDEVICE_NODES_MAX), node);
+	const unsigned off = found != NULL ? found->off : QDEVICE_OFF_UNKNOWN;
+	const bool is_silent = !qdevice_state_has_recent_vote(state, now);
 
-	if (!qdevice_state_has_recent_vote(state, now))
+	/* Corosync reports a new ring before the device decides about it. */
+	*ret_may_change = is_silent || off == QDEVICE_OFF_NO_HELP ||
+			  !ring_equal(vote->ring, state->ring);
+	if (is_silent)
 		return "this node's quorum device does not answer";
 	if (off != QDEVICE_OFF_MAY_BE_SAID)
 		return off < sizeof(texts) / sizeof(texts[0]) ? texts[off] : "";
@@ -365,13 +345,13 @@ bool
 qdevice_state_confirm_off(const struct request *request, uint32_t node,
     struct qdevice_state *state, struct moment now, struct answer *ret_answer)
 {
-	const char *refusal = refuse_off(state, request, node, now, ret_answer);
+	bool may_change;
+	const char *refusal =
+	    refuse_off(state, request, node, now, ret_answer, &may_change);
 	struct qdevice_confirmed *confirmed = &state->confirmed;
 
 	if (refusal != NULL) {
-		ret_answer->kind = may_be_undecided(state, node, now)
-				       ? ANSWER_WAITING
-				       : ANSWER_REFUSED;
+		ret_answer->kind = may_change ? ANSWER_WAITING : ANSWER_REFUSED;
 		return why_fail(&ret_answer->why, "%s", refusal);
 	}
 	if (!request->off.confirms)
