@@ -375,12 +375,18 @@ refuses_both(const struct check_database *database)
 	       (database->release != 0 && database->release < 5001000);
 }
 
+/* A new primary may archive older WAL, up to the files that are there. */
+#define CLOSING_S 60
+
 static void
 check_service(const struct examined_database *at)
 {
 	const struct check_database *database = at->database;
 	const struct archived_gap *gap = &database->archive_gap;
 	const struct status_database *status = at->status;
+	const bool is_closing =
+	    gap->narrowed_s != 0 &&
+	    llabs(database->archive_read_s - gap->narrowed_s) < CLOSING_S;
 	const struct finding_rule rules[] = {
 		{ at->of->allows_loss, FINDING_MAX_LAG_SET,
 		    _("max_lag_bytes is set: a failover can lose acknowledged commits"),
@@ -392,7 +398,7 @@ check_service(const struct examined_database *at)
 			"") },
 		/* A later backup makes the gap harmless. The keeper reports it
 		   within a minute. */
-		{ gap->nmissing > 0 &&
+		{ gap->nmissing > 0 && !is_closing &&
 			(status == NULL ||
 			    (status->backup.when <= gap->time &&
 				!status_lookup_has_finding(

@@ -93,6 +93,7 @@ struct check_database {
 	struct check_region region;
 	bool is_fit, archives_nowhere, loses_slots, has_replay_target;
 	struct archived_gap archive_gap;
+	time_t archive_read_s;
 	/* Says that the archive's directory does not respond, or is "". */
 	struct why archive_silence;
 	/* The directory of gaussha backup setup, or "".  storage_problems says

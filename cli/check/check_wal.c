@@ -12,8 +12,6 @@
 
 #define ARCHIVE_MS  5000
 #define RESPONSE_MS 10000
-/* A new primary may archive older WAL, up to the files that are there. */
-#define CLOSING_S 60
 
 static void
 find_gap(const struct instance *instance, const void *directory,
@@ -43,8 +41,7 @@ observe_archive(const struct instance *instance, const char *directory,
 		return;
 	(void)owner_call(instance, find_gap, directory, moment_in(ARCHIVE_MS),
 	    gap, sizeof(*gap));
-	if (gap->narrowed_s > time(NULL) - CLOSING_S)
-		*gap = (struct archived_gap){ 0 };
+	database->archive_read_s = time(NULL);
 	gap->first[sizeof(gap->first) - 1] = '\0';
 	gap->next[sizeof(gap->next) - 1] = '\0';
 }

@@ -163,6 +163,13 @@ finds(enum severity severity, const char *subject, const char *what,
 	return false;
 }
 
+static bool
+finds_nothing(void)
+{
+	decide_check(&facts, &findings);
+	return IS_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
+}
+
 static void
 where_all_is_well_nothing_is_wrong(void)
 {
@@ -796,6 +803,26 @@ a_gap_in_the_archive_is_a_fault(void)
 }
 
 static void
+a_gap_is_no_fault_while_it_is_being_closed(void)
+{
+	/* The last one is from a storage whose clock is an hour ahead. */
+	const time_t ages_s[] = { 0, 59, 60, -3600 };
+
+	for (size_t i = 0; i < G_N_ELEMENTS(ages_s); i++) {
+		all_is_well();
+		facts.databases[0].archive_read_s = 9000;
+		facts.databases[0].archive_gap =
+		    (struct archived_gap){ 3, "000000010000000000000002",
+			    "000000010000000000000005", 100, 9000 - ages_s[i] };
+		if (i < 2)
+			CHECK(finds_nothing());
+		else
+			CHECK(finds(SEVERITY_FAULT, "db", "has a gap",
+			    "new base backup"));
+	}
+}
+
+static void
 slots_and_slow_replay_get_advice(void)
 {
 	all_is_well();
@@ -1234,13 +1261,6 @@ a_pcsd_that_every_host_reaches_is_named(void)
 	    SEVERITY_WARNING, "host", "2224/tcp", "--remove-port=2224/tcp"));
 }
 
-static bool
-finds_nothing(void)
-{
-	decide_check(&facts, &findings);
-	return IS_EQ(findings_count(&findings, SEVERITY_OK), findings.n);
-}
-
 static void
 a_grown_pair_must_not_keep_its_settings(void)
 {
@@ -1472,8 +1492,8 @@ CHECK_CASES(a_detached_node_is_told_to_attach_itself,
     a_disabled_database_needs_only_a_start,
     an_archive_without_a_command_is_a_warning,
     the_problems_of_the_backups_storage_are_told,
-    a_gap_in_the_archive_is_a_fault, slots_and_slow_replay_get_advice,
-    a_database_that_does_not_run_is_a_warning,
+    a_gap_in_the_archive_is_a_fault, a_gap_is_no_fault_while_it_is_being_closed,
+    slots_and_slow_replay_get_advice, a_database_that_does_not_run_is_a_warning,
     two_databases_must_not_share_a_name,
     votes_and_addresses_that_do_not_fit_are_faults,
     an_upgrade_that_is_under_way_is_no_fault,
