@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A pair whose backups systemd's timer makes on NFS 4 with root_squash."""
 import json
+import pathlib
 
 import pytest
 
@@ -96,6 +97,12 @@ class Nfs(StorageCase):
     def test_nfs_power_cut_during_a_backup(self):
         self.begin()
         primary, maker = self.primary, self.standby
+        # By default a pair stops while its standby is silent, and then nobody makes a backup.
+        # The declaration needs a gateway that relays, and this namespace is the gateway.
+        pathlib.Path("/proc/sys/net/ipv4/ip_forward").write_text("1", encoding="ascii")
+        primary.run("gaussha quorum declare single --yes")
+        self.host.wait("the declaration counts",
+                       lambda: "the primary would continue alone" in primary.attempt("gaussha status")[1], 2)
         self.server.run(f"touch {HOLD}")
         older = self.schedule()
         begun = self.host.wait("a backup has begun", lambda: self.server.attempt(

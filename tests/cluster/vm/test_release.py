@@ -96,7 +96,9 @@ class Release(StorageCase):
             older = self.backups()
             self.standby.run("gaussha backup now")
             self.wait_proven(older)
-            self.follow_remedies(OWED[RELEASE])
+        # TLS costs a switchover.
+        self.follow_remedies(OWED[RELEASE])
+        self.assert_recovers()
 
     def test_release_is_upgraded_node_by_node(self):
         self.begin()
