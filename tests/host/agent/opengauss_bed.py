@@ -180,12 +180,12 @@ class Node:
         return subprocess.Popen(command, env=env, stdout=subprocess.PIPE,
                                 stderr=subprocess.PIPE, text=True)
 
-    def agent(self, action, timeout=20, **more):
-        """Runs it to its end."""
+    def agent(self, action, timeout=20, wait_s=None, **more):
+        """Runs the action to its end.  Kills it after wait_s, by default 10 s after its timeout."""
         begun = time.monotonic()
         with self.begin(action, timeout=timeout, **more) as process:
             try:
-                text, errors = process.communicate(timeout=timeout + 10)
+                text, errors = process.communicate(timeout=wait_s or timeout + 10)
             except subprocess.TimeoutExpired:
                 process.kill()
                 raise

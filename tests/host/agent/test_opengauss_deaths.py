@@ -88,12 +88,7 @@ def test_a_shutdown_that_hangs_in_a_starting_server_delays_no_stop(bed):
     wait_for("it has a checkpointer", checkpointers)
     os.kill(checkpointers()[0], signal.SIGSTOP)
     # The full patience would be over half an hour.
-    stop = n1.begin("stop", timeout=3600)
-    try:
-        _, errors = stop.communicate(timeout=120)
-    finally:
-        stop.kill()
-    assert stop.returncode == OK, errors
+    expect(n1.agent("stop", timeout=3600, wait_s=120), OK)
     assert not n1.processes()
     assert "A fast stop did not end the database" in read(n1.log)
 
