@@ -375,7 +375,8 @@ refuses_both(const struct check_database *database)
 	       (database->release != 0 && database->release < 5001000);
 }
 
-/* A new primary may archive older WAL, up to the files that are there. */
+/* A gap is not reported for this long after a WAL file has narrowed it, because
+ * a new primary may still be archiving the missing files. */
 #define CLOSING_S 60
 
 static void

@@ -97,8 +97,9 @@ class Nfs(StorageCase):
     def test_nfs_power_cut_during_a_backup(self):
         self.begin()
         primary, maker = self.primary, self.standby
-        # By default a pair stops while its standby is silent, and then nobody makes a backup.
-        # The declaration needs a gateway that relays, and this namespace is the gateway.
+        # The primary must survive the standby's power cut to repeat the backup.  In a cluster of two,
+        # that requires a gateway that is declared a single device and routes between the nodes.
+        # This test's network namespace is the gateway.
         pathlib.Path("/proc/sys/net/ipv4/ip_forward").write_text("1", encoding="ascii")
         primary.run("gaussha quorum declare single --yes")
         self.host.wait("the declaration counts",

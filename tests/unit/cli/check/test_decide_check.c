@@ -805,7 +805,10 @@ a_gap_in_the_archive_is_a_fault(void)
 static void
 a_gap_is_no_fault_while_it_is_being_closed(void)
 {
-	/* The last one is from a storage whose clock is an hour ahead. */
+	/*
+	 * Seconds since a WAL file last narrowed the gap. The age is negative
+	 * if the clock of the archive's file server is ahead.
+	 */
 	const time_t ages_s[] = { 0, 59, 60, -3600 };
 
 	for (size_t i = 0; i < G_N_ELEMENTS(ages_s); i++) {
