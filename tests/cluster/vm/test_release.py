@@ -16,7 +16,7 @@ KEEPER_PID = "systemctl show --value --property MainPID gausshad"
 # The findings of gaussha check that name what a site of each release owes after its upgrade.
 OWED = {"0.8.0": {"tls_off"}}
 # These findings describe the guests and their gateway, whatever has installed them.
-INHERENT = ("single_link", "stall", "gateway_relay", "program_slow")
+INHERENT = ("single_link", "stall", "gateway_relay", "program_slow", "processor_flag")
 # What a site of a release before 0.7.0 may have in addition.
 LEFTOVERS = {
     "status_group": "gpasswd -d omm gaussha-status",
