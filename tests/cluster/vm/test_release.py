@@ -96,7 +96,7 @@ class Release(StorageCase):
             older = self.backups()
             self.standby.run("gaussha backup now")
             self.wait_proven(older)
-        # The remedy for tls_off makes a switchover, so it runs outside undisturbed().
+        # The remedy for tls_off may make a switchover, so it runs outside undisturbed().
         self.follow_remedies(OWED[RELEASE])
         self.assert_recovers()
 
