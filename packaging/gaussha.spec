@@ -192,7 +192,7 @@ fi
 %ghost %dir %attr(0755,root,root) /run/gaussha
 
 %changelog
-* Wed Jan 06 2027 GaussHA maintainers <maintainers@gaussha.example> - 0.9.0-1
+* Sun Jan 10 2027 GaussHA maintainers <maintainers@gaussha.example> - 0.9.0-1
 - Runs beside nodes of 0.8.0. CHANGELOG.md has the steps of the upgrade.
 
 * Mon Jan 04 2027 GaussHA maintainers <maintainers@gaussha.example> - 0.8.0-1
